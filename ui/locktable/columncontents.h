@@ -29,12 +29,12 @@ public:
     [[nodiscard]] bool hasGroups() const { return m_hasGroups; }
     /// Call it when other rows may have come into view.
     void measureSoon();
+    void measure(); ///< at once
 
 Q_SIGNALS:
     void changed();
 
 private:
-    void measure();
     bool measureRow(int row); ///< returns whether a width has grown
     bool measureText(LockColumn column, const QString& text); ///< whether the column has grown
 

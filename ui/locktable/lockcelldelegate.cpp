@@ -183,16 +183,24 @@ void LockCellDelegate::drawCellText(
         if (key.differences.isEmpty())
             key.differences = { key.text.size() }; // names usually end with their most specific part
     }
-    LaidOutText& shown = laidOut(key);
-    if (!std::exchange(shown.isPrepared, true))
-        shown.text.prepare({}, font);
-    const QStaticText* text = &shown.text;
+    const auto prepared = [this](const TextKey& wanted, const QFont& itsFont) {
+        LaidOutText& shown = laidOut(wanted);
+        if (!std::exchange(shown.isPrepared, true))
+            shown.text.prepare({}, itsFont);
+        return shown.text;
+    };
+    const QStaticText text = prepared(key, font);
+
+    // The fonts differ in their ascent, so a token takes its baseline from a centered text in the row's font.
+    const QStaticText centered = cellText.isFixedWidth ? prepared({ QStringLiteral("0"), key.width }, *m_font) : text;
+    const qreal drop = cellText.isFixedWidth ? QFontMetricsF(*m_font).ascent() - QFontMetricsF(font).ascent() : 0;
+    const int y = cellText.rect.top() + (cellText.rect.height() - centered.size().toSize().height()) / 2;
 
     const auto alignment = QStyle::visualAlignment(option.direction, cellText.alignment);
-    const QSize size = text->size().toSize();
-    const int x = alignment & Qt::AlignRight ? cellText.rect.right() + 1 - size.width() : cellText.rect.left();
+    const int width = text.size().toSize().width();
+    const int x = alignment & Qt::AlignRight ? cellText.rect.right() + 1 - width : cellText.rect.left();
     painter.setFont(font);
-    painter.drawStaticText(x, cellText.rect.top() + (cellText.rect.height() - size.height()) / 2, *text);
+    painter.drawStaticText(QPointF(x, y + drop), text);
 }
 
 QSize LockCellDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const

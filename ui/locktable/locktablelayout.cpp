@@ -8,6 +8,8 @@
 #include "locktable/familydelegate.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/lockcolumns.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/savedlayout.h"
 
 #include <QActionGroup>
 #include <QDataStream>
@@ -25,41 +27,15 @@ namespace lockscope {
 
 namespace {
 
-constexpr quint8 layoutVersion = 2;
-constexpr int narrowestSection = 32;
-constexpr int widestSection = 4000;
 constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, LockColumn::Owner, LockColumn::Token,
     LockColumn::Held, LockColumn::Remaining, LockColumn::Family };
 /// In a narrow table these are left out, in this order.
 constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, LockColumn::Owner };
 constexpr int squeezedCharacters = 8; // of key and token
 constexpr int hostAndPidCharacters = 24;
+constexpr int longerKeyCharacters = 8; // that Key keeps free for later keys
+constexpr Milliseconds columnRetryInterval { 250 };
 constexpr int extraTextCharacters = 36; // that key, holder and token need beyond their least widths
-/// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
-constexpr quint8 knowsTokenColumn = 1;
-
-struct SavedColumn {
-    QByteArray id;
-    qint32 width = 0; ///< 0: the default
-    qint32 place = 0;
-    bool isHidden = false;
-};
-
-struct SavedLayout {
-    QByteArray sortColumn;
-    bool isDescending = false;
-    bool isKeyFitted = true;
-    QList<SavedColumn> columns;
-};
-
-int columnById(const QByteArray& id)
-{
-    for (int i = 0; i < lockColumnCount; ++i) {
-        if (id == lockColumnSpec(LockColumn(i)).id)
-            return i;
-    }
-    return -1;
-}
 
 bool isDefaultColumn(LockColumn column) { return std::ranges::count(defaultTableColumns, column) > 0; }
 
@@ -72,73 +48,6 @@ QList<LockColumn> defaultColumnOrder()
             order.append(LockColumn(i));
     }
     return order;
-}
-
-bool isSane(const SavedLayout& layout)
-{
-    if (columnById(layout.sortColumn) < 0 || layout.columns.isEmpty() || layout.columns.size() > 100)
-        return false;
-    return std::all_of(layout.columns.begin(), layout.columns.end(), [](const SavedColumn& column) {
-        return column.width >= narrowestSection && column.width <= widestSection && column.place >= 0
-            && column.place < 100;
-    });
-}
-
-// Version 1 was written at each end of the program, whether anything had been chosen or not.
-bool isFormerDefault(const SavedLayout& layout)
-{
-    constexpr int shownFirst = int(LockColumn::Renewals) + 1;
-    for (int i = 0; i < int(layout.columns.size()); ++i) {
-        const SavedColumn& column = layout.columns[i];
-        if (columnById(column.id) != i || column.place != i || column.isHidden != (i >= shownFirst))
-            return false;
-    }
-    return layout.sortColumn == "remaining" && !layout.isDescending;
-}
-
-void takePresentDefault(SavedLayout& layout)
-{
-    layout.sortColumn = lockColumnSpec(usualLockSort.column).id;
-    layout.isDescending = usualLockSort.order == Qt::DescendingOrder;
-    layout.columns.clear();
-}
-
-// The table hid the token by default, so that was nobody's choice.
-void showTokenColumn(SavedLayout& layout)
-{
-    const auto token = std::ranges::find(layout.columns, QByteArray("token"), &SavedColumn::id);
-    const auto holder = std::ranges::find(layout.columns, QByteArray("owner"), &SavedColumn::id);
-    if (token == layout.columns.end() || holder == layout.columns.end() || !token->isHidden)
-        return;
-
-    const qint32 place = holder->place + 1;
-    for (SavedColumn& column : layout.columns)
-        column.place += column.place >= place ? 1 : 0;
-    *token = { token->id, 0, place, false };
-}
-
-bool read(const QByteArray& saved, SavedLayout& layout)
-{
-    QDataStream stream(saved);
-    stream.setVersion(QDataStream::Qt_6_0);
-    quint8 version = 0;
-    quint8 count = 0;
-    stream >> version;
-    if (version < 1 || version > layoutVersion)
-        return false;
-    stream >> layout.sortColumn >> layout.isDescending >> layout.isKeyFitted >> count;
-    for (int i = 0; i < count && stream.status() == QDataStream::Ok; ++i) {
-        SavedColumn column;
-        stream >> column.id >> column.width >> column.place >> column.isHidden;
-        layout.columns.append(column);
-    }
-    if (stream.status() != QDataStream::Ok || !isSane(layout))
-        return false;
-    if (version == 1 && isFormerDefault(layout))
-        takePresentDefault(layout);
-    if (stream.atEnd())
-        showTokenColumn(layout);
-    return true;
 }
 
 } // namespace
@@ -160,7 +69,9 @@ LockTableLayout::LockTableLayout(QTableView* view)
     connect(m_header, &QWidget::customContextMenuRequested, m_menu,
         [this](const QPoint& at) { m_menu->popup(m_header->mapToGlobal(at)); });
     connect(m_header, &QHeaderView::sectionResized, this, &LockTableLayout::sectionResized);
-    connect(m_contents, &ColumnContents::changed, this, &LockTableLayout::fit);
+    connect(m_contents, &ColumnContents::changed, this, &LockTableLayout::followContents);
+    m_retry.setSingleShot(true);
+    connect(&m_retry, &QTimer::timeout, this, &LockTableLayout::followContents);
     connect(m_header, &QHeaderView::geometriesChanged, m_contents, &ColumnContents::measureSoon);
     buildMenu();
     buildSortMenu();
@@ -200,29 +111,94 @@ void LockTableLayout::setWanted(LockColumn column, bool wanted)
         showByItself(section);
     } else {
         m_wanted.remove(section);
-        if (m_shownByItself.remove(section)) {
-            m_dropped.remove(section);
-            m_header->moveSection(m_header->visualIndex(section), int(defaultColumnOrder().indexOf(column)));
-            m_header->setSectionHidden(section, true);
-        }
     }
-    fit();
+    followContents();
 }
 
 void LockTableLayout::setFamilyRedundant(bool isRedundant)
 {
     if (std::exchange(m_isFamilyRedundant, isRedundant) != isRedundant)
+        followContents();
+}
+
+void LockTableLayout::setSettled(bool isSettled)
+{
+    if (isSettled == m_isSettled)
+        return;
+
+    m_isSettled = false;
+    if (auto* model = static_cast<LockTableModel*>(m_view->model()); !model->isStill())
+        model->settle(); // the last rows of the scan may not have their places yet
+    m_contents->measure();
+    followContents();
+    m_isSettled = isSettled;
+}
+
+void LockTableLayout::followContents()
+{
+    const bool isAimedAt
+        = static_cast<const LockTableModel*>(m_view->model())->isStill() || (m_isSettled && m_view->underMouse());
+    const bool isRegrouped = m_contents->hasGroups() != m_isFittedToGroups; // only the user changes the grouping
+    if (isAimedAt && !isRegrouped)
+        m_retry.start(columnRetryInterval);
+    else if (m_isSettled && !isRegrouped)
+        growFromKey();
+    else
         fit();
 }
 
+/// Shows and widens columns. Only Key becomes narrower, so the columns at its other side keep their places.
+void LockTableLayout::growFromKey()
+{
+    const QScopedValueRollback changing(m_isChanging, true);
+    for (const LockColumn column : { LockColumn::Database, LockColumn::Waiters, LockColumn::Family })
+        showFromKey(int(column));
+    if (!m_isKeyFitted)
+        return;
+
+    constexpr int key = int(LockColumn::Key);
+    constexpr int state = int(LockColumn::State);
+    if (const bool showsWords = m_header->sectionSize(state) > narrowestSection; showsWords)
+        widen(state, leastWidth(state), key, charactersWide(squeezedCharacters));
+    widenHolder();
+    widen(int(LockColumn::Family), leastWidth(int(LockColumn::Family)), key, keptKeyWidth());
+}
+
+/// The library matters less than a whole key, so it appears only in room that Key can spare.
+void LockTableLayout::showFromKey(int section)
+{
+    constexpr int key = int(LockColumn::Key);
+    const int keyWidth = m_header->sectionSize(key) - leastWidth(section);
+    const bool lacksRoom = m_isKeyFitted && section == int(LockColumn::Family) && keyWidth < keptKeyWidth();
+    if (tellsNothing(section) || lacksRoom || !m_dropped.remove(section))
+        return;
+
+    m_header->setSectionHidden(section, false);
+    m_header->resizeSection(section, leastWidth(section));
+    if (m_isKeyFitted)
+        m_header->resizeSection(key, std::max(keyWidth, charactersWide(squeezedCharacters)));
+}
+
+/// Widens `section` toward `width` with the pixels that `giver` has beyond `keptWidth`.
+void LockTableLayout::widen(int section, int width, int giver, int keptWidth)
+{
+    const int pixels = std::min(width - m_header->sectionSize(section), m_header->sectionSize(giver) - keptWidth);
+    if (pixels <= 0 || !isShown(section) || m_sizedByHand.contains(section))
+        return;
+
+    m_header->resizeSection(giver, m_header->sectionSize(giver) - pixels);
+    m_header->resizeSection(section, m_header->sectionSize(section) + pixels);
+}
+
+/// The column counts as dropped until the next fit or growth shows it.
 void LockTableLayout::showByItself(int section)
 {
     if (!m_header->isSectionHidden(section))
         return;
     m_shownByItself.insert(section);
+    m_dropped.insert(section);
     // Beside the state, where it is seen.
     m_header->moveSection(m_header->visualIndex(section), 1);
-    m_header->setSectionHidden(section, false);
 }
 
 QByteArray LockTableLayout::save() const
@@ -250,7 +226,7 @@ QByteArray LockTableLayout::save() const
 bool LockTableLayout::restore(const QByteArray& saved)
 {
     SavedLayout layout;
-    if (!read(saved, layout))
+    if (!readSavedLayout(saved, layout))
         return false;
     reset();
     {
@@ -284,6 +260,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
 
 void LockTableLayout::rankBy(int column)
 {
+    m_shownByItself.remove(column);
     m_shownByHand.insert(column);
     m_header->setSectionHidden(column, false);
     m_header->setSortIndicator(column, Qt::DescendingOrder);
@@ -292,15 +269,19 @@ void LockTableLayout::rankBy(int column)
 
 void LockTableLayout::fit()
 {
-    if (!m_isKeyFitted || m_isChanging)
+    if (m_isChanging)
         return;
     const QScopedValueRollback changing(m_isChanging, true);
+    m_isFittedToGroups = m_contents->hasGroups();
     dropColumns();
+    if (!m_isKeyFitted)
+        return;
+
     constexpr int key = int(LockColumn::Key);
     int others = 0;
     for (int i = 0; i < lockColumnCount; ++i)
         others += i != key && isShown(i) ? wantedWidth(i) : 0;
-    const int spare = m_view->viewport()->width() - others - wantedKeyWidth();
+    const int spare = m_view->viewport()->width() - others - wantedKeyWidth() - reserveOfKey();
     giveWay(std::max(0, -spare));
 
     // Many libraries append a thread or a counter to a UUID, so the token shares the spare room with the key.
@@ -312,29 +293,25 @@ void LockTableLayout::fit()
     if (m_view->viewport()->width() - others < leastWidth(key))
         return squeeze();
     m_header->resizeSection(key, m_view->viewport()->width() - others);
+
+    // A long holder takes the room that the key does not use, and then shortens the token to its usual width.
     widenHolder();
+    if (!m_sizedByHand.contains(token)) {
+        widen(int(LockColumn::Owner), longestHolderWidth(), token,
+            charactersWide(lockColumnSpec(LockColumn::Token).window.usual));
+    }
 }
 
-/// A long holder takes the room that the key does not use, and then shortens the token to its usual width.
 void LockTableLayout::widenHolder()
 {
-    constexpr int holder = int(LockColumn::Owner);
-    if (!isShown(holder) || m_sizedByHand.contains(holder))
-        return;
-
-    const auto growTo = [this](int width, int giver, int keptWidth) {
-        const int pixels = std::min(width - m_header->sectionSize(holder), m_header->sectionSize(giver) - keptWidth);
-        if (pixels <= 0)
-            return;
-        m_header->resizeSection(giver, m_header->sectionSize(giver) - pixels);
-        m_header->resizeSection(holder, m_header->sectionSize(holder) + pixels);
-    };
-
     // The status of a group begins in this column, and can use any room.
-    const int needed = m_contents->textWidth(LockColumn::Owner).value_or(0) + 2 * LockCellDelegate::margin;
-    growTo(m_contents->hasGroups() ? widestSection : needed, int(LockColumn::Key), wantedKeyWidth());
-    if (!m_sizedByHand.contains(int(LockColumn::Token)))
-        growTo(needed, int(LockColumn::Token), charactersWide(lockColumnSpec(LockColumn::Token).window.usual));
+    const int width = m_contents->hasGroups() ? widestSection : longestHolderWidth();
+    widen(int(LockColumn::Owner), width, int(LockColumn::Key), keptKeyWidth());
+}
+
+int LockTableLayout::longestHolderWidth() const
+{
+    return m_contents->textWidth(LockColumn::Owner).value_or(0) + 2 * LockCellDelegate::margin;
 }
 
 int LockTableLayout::shortage() const
@@ -358,24 +335,30 @@ void LockTableLayout::showDropped()
         m_header->setSectionHidden(section, false);
 }
 
+void LockTableLayout::drop(int section)
+{
+    m_dropped.insert(section);
+    m_header->setSectionHidden(section, true);
+}
+
 void LockTableLayout::dropColumns()
 {
     showDropped();
-    if (constexpr int waiters = int(LockColumn::Waiters); m_shownByItself.contains(waiters) && isEmptyColumn(waiters)) {
-        m_dropped.insert(waiters);
-        m_header->setSectionHidden(waiters, true);
+    for (const int section : std::as_const(m_shownByItself)) {
+        if (tellsNothing(section))
+            drop(section);
     }
+    if (!m_isKeyFitted)
+        return;
 
     for (const LockColumn column : dispensableColumns) {
         const int section = int(column);
         // The library matters less than a readable token and holder.
         const bool isLibrary = column == LockColumn::Family;
         const int reserve = isLibrary ? extraTextCharacters * m_view->fontInfo().pixelSize() / 2 : 0;
-        const bool isKept = shortage() + reserve <= 0 && !(isLibrary && m_isFamilyRedundant);
-        if (isKept || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
-            continue;
-        m_dropped.insert(section);
-        m_header->setSectionHidden(section, true);
+        const bool isKept = shortage() + reserve <= 0 && !tellsNothing(section);
+        if (!isKept && isShown(section) && !m_sizedByHand.contains(section) && !m_shownByHand.contains(section))
+            drop(section);
     }
 }
 
@@ -397,7 +380,7 @@ void LockTableLayout::squeeze()
 }
 
 /// The columns with room to spare give way first, then the token, then a holder's details, then the key, and the
-/// holder's name last.
+/// holder's name last. `missing` includes the reserve of Key, which costs no more than the middle of a long token.
 void LockTableLayout::giveWay(int missing)
 {
     QList<int> others;
@@ -410,7 +393,10 @@ void LockTableLayout::giveWay(int missing)
     }
 
     missing -= shrink(others, missing);
-    missing -= shrink(token, missing);
+    const int tokenMiddle
+        = wantedWidth(int(LockColumn::Token)) - charactersWide(lockColumnSpec(LockColumn::Token).window.usual);
+    missing -= shrink(token, std::max({ std::min(missing, tokenMiddle), missing - reserveOfKey(), 0 }));
+    missing -= reserveOfKey();
     const int keyRoom = wantedKeyWidth() - leastWidth(int(LockColumn::Key));
     const int holderDetails = wantedWidth(int(LockColumn::Owner)) - charactersWide(hostAndPidCharacters);
     shrink(holder, std::max({ std::min(missing, holderDetails), missing - keyRoom, 0 }));
@@ -440,6 +426,32 @@ bool LockTableLayout::isShown(int section) const
 bool LockTableLayout::isEmptyColumn(int section) const
 {
     return section != int(LockColumn::Key) && m_contents->textWidth(LockColumn(section)) == 0;
+}
+
+bool LockTableLayout::tellsNothing(int section) const
+{
+    if (section == int(LockColumn::Family))
+        return m_isFamilyRedundant;
+
+    const bool hasOnlyDashes
+        = section == int(LockColumn::Waiters) && m_contents->textWidth(LockColumn::Waiters).value_or(0) == 0;
+    return m_shownByItself.contains(section) && (!m_wanted.contains(section) || hasOnlyDashes);
+}
+
+/// With this width, the keys are still whole after the Waiters column has appeared.
+int LockTableLayout::keptKeyWidth() const
+{
+    const int waiters = charactersWide(lockColumnSpec(LockColumn::Waiters).window.least);
+    return wantedKeyWidth() + (isShown(int(LockColumn::Waiters)) ? 0 : waiters);
+}
+
+/// No other column can give way later, so Key needs spare room for waiters, holders and longer keys.
+int LockTableLayout::reserveOfKey() const
+{
+    constexpr int holder = int(LockColumn::Owner);
+    const bool mayGrow = isShown(holder) && !m_sizedByHand.contains(holder);
+    const int forHolder = mayGrow ? std::max(charactersWide(hostAndPidCharacters) - wantedWidth(holder), 0) : 0;
+    return keptKeyWidth() - wantedKeyWidth() + forHolder + charactersWide(longerKeyCharacters);
 }
 
 int LockTableLayout::wantedKeyWidth() const
@@ -472,7 +484,8 @@ int LockTableLayout::leastWidth(int section) const
     case LockColumn::State:
         return std::max(usualLeast, label + LockCellDelegate::glyphSpace);
     case LockColumn::Family:
-        return std::max(usualLeast, label + FamilyDelegate::iconSpace);
+        // The name of a later library may find no more room.
+        return std::max(charactersWide(lockColumnSpec(column).window.usual), label + FamilyDelegate::iconSpace);
     default:
         break;
     }
@@ -574,13 +587,10 @@ void LockTableLayout::sectionResized(int section, int before, int after)
         fit();
         return;
     }
-    if (section == int(LockColumn::Key)) {
+    if (section == int(LockColumn::Key))
         m_isKeyFitted = false;
-        const QScopedValueRollback changing(m_isChanging, true);
-        showDropped();
-        return;
-    }
-    m_sizedByHand.insert(section);
+    else
+        m_sizedByHand.insert(section);
     fit();
 }
 

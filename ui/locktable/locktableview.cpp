@@ -113,6 +113,7 @@ void LockTableView::Private::setUpView()
 {
     auto* bar = new TableScrollBar(q);
     q->setVerticalScrollBar(bar);
+    q->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // blank while idle; appearing would shift the columns
     // QAbstractItemView connects this slot only to its original scroll bar.
     connect(bar, &QScrollBar::valueChanged, q, &LockTableView::verticalScrollbarValueChanged);
     connect(bar, &QScrollBar::rangeChanged, q, [this] { keepRoomOfBriefRows(); });
@@ -578,6 +579,8 @@ QByteArray LockTableView::saveLayout() const { return d->layout->save(); }
 
 void LockTableView::setFamilyRedundant(bool isRedundant) { d->layout->setFamilyRedundant(isRedundant); }
 
+void LockTableView::setColumnsSettled(bool areSettled) { d->layout->setSettled(areSettled); }
+
 void LockTableView::setColumnWanted(LockColumn column, bool wanted) { d->layout->setWanted(column, wanted); }
 
 void LockTableView::restoreLayout(const QByteArray& layout) { d->layout->restore(layout); }
@@ -752,7 +755,8 @@ void LockTableView::paintEvent(QPaintEvent* event)
 void LockTableView::resizeEvent(QResizeEvent* event)
 {
     QTableView::resizeEvent(event);
-    d->layout->fit();
+    if (event->size().width() != event->oldSize().width()) // the Activity pane changes the height by itself
+        d->layout->fit();
     d->visibleTimer.start();
 }
 

@@ -48,6 +48,7 @@ public:
     /// Shows a column by itself while it tells something, unless the operator has decided about it.
     void setColumnWanted(LockColumn column, bool wanted);
     void setFamilyRedundant(bool isRedundant); ///< see LockTableLayout
+    void setColumnsSettled(bool areSettled); ///< see LockTableLayout::setSettled()
     void restoreLayout(const QByteArray& layout); ///< what is no layout of ours is ignored
     /// Shows this column and puts the largest first.
     void rankBy(LockColumn column);

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr Milliseconds cueFrame = 250ms;
-constexpr double strongestTint = 0.2;
+constexpr double strongestTint = 0.5; // of the selection's color, which must remain the strongest mark
 constexpr double faintestRow = 0.65; // a paused table keeps such a row, so its text needs a contrast of 4.5:1
 
 Milliseconds cueDuration(RecentChange::Kind kind)
@@ -45,7 +45,7 @@ void paintCellCue(QPainter& painter, const QRect& cell, LockColumn column, const
     if (cue.age >= duration || (cue.kind == RecentChange::Kind::HandedOver && !isHolder))
         return;
     const double strength = isMotionReduced() ? 1 : 1 - double(cue.age.count()) / double(duration.count());
-    QColor color = currentColors().accent;
+    QColor color = currentColors().selection;
     color.setAlphaF(float(strongestTint * strength));
     painter.fillRect(cell, color);
 }

@@ -64,6 +64,7 @@ TableControl::TableControl(const WindowContext& context)
         LockDelta nothing;
         nothing.reset = true;
         m_model->apply(std::move(nothing));
+        m_view->setColumnsSettled(false);
         m_view->selectedHolds().forgetAll();
         m_wantedHolds.clear();
         if (m_session.deployment()) {
@@ -71,7 +72,11 @@ TableControl::TableControl(const WindowContext& context)
             m_session.deployment()->lookFor(LockFilter::parse(m_filterBar->text()).soughtKeys());
         }
     });
-    connect(&m_session, &Session::statusChanged, this, &TableControl::refresh);
+    connect(&m_session, &Session::statusChanged, this, [this] {
+        refresh();
+        if (m_session.status().completeness.complete)
+            m_view->setColumnsSettled(true);
+    });
     refresh();
 }
 

@@ -553,7 +553,10 @@ void LockListTest::aLongHolderIsNotCutBesideAWideToken()
     ui.fake->putRecord(lock);
     ui.window.filterBar()->setText(u"lock:order:1"_s);
 
+    // The token gives way only when the user resizes the list.
     const auto room = [&ui] { return ui.view->columnWidth(int(LockColumn::Owner)) - 2 * LockCellDelegate::margin; };
+    QTRY_VERIFY(room() > ui.view->fontMetrics().horizontalAdvance(holder.first(26)));
+    ui.shell.resize(1270, 720);
     QTRY_VERIFY2(ui.view->fontMetrics().horizontalAdvance(holder) <= room(), qPrintable(QString::number(room())));
     QCOMPARE(ui.view->horizontalHeader()->length(), ui.view->viewport()->width());
 }

@@ -2,6 +2,7 @@
 #include "locktable/locktableview.h"
 
 #include "common/style/motion.h"
+#include "common/style/theme.h"
 #include "locktable/frameclock.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
@@ -9,6 +10,7 @@
 #include "support/steppedclock.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
+#include "ui/listrows.h"
 
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -71,6 +73,8 @@ private Q_SLOTS:
     void spacePauses();
     void ghostsCannotBeChosen();
     void cuesArePaintedAndFade();
+    void aCueIsFainterThanTheSelection();
+    void aTokenStandsOnTheBaselineOfItsRow();
     void enterAndDoubleClickActivate();
     void copiesKeys();
     void menuByKeyboardAndMouse();
@@ -83,6 +87,7 @@ private Q_SLOTS:
     void theWorstAndOldestComeFirst();
     void keyColumnTakesTheRest();
     void columnsGiveWayInANarrowWindow();
+    void settledColumnsTakeRoomOnlyFromTheKey();
     void columnsAreChosen();
     void selectAllHasALimit();
     void allSelectedIsNotEverything();
@@ -361,6 +366,57 @@ void TestLockTableView::cuesArePaintedAndFade()
     QCOMPARE(cell(LockColumn::Owner), before);
 }
 
+void TestLockTableView::aCueIsFainterThanTheSelection()
+{
+    LockRecord acquired = lock(0, m_clock->now() + 1min);
+    acquired.acquiredAt = m_clock->now();
+    m_model->apply(only(acquired));
+    QTRY_COMPARE(m_model->rowCount(), 1);
+
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        const auto strength = [this] {
+            QCoreApplication::processEvents();
+            const QPoint at = m_view->visualRect(m_model->index(0, int(LockColumn::Key))).topLeft() + QPoint(2, 3);
+            const QColor color = m_view->viewport()->grab().toImage().pixelColor(at);
+            return std::abs(qGray(color.rgb()) - qGray(currentColors().base.rgb()));
+        };
+        m_view->clearSelection();
+        const int ofCue = strength();
+        m_view->selectLock(acquired.id);
+        QVERIFY(ofCue > 0 && ofCue < strength());
+    }
+}
+
+void TestLockTableView::aTokenStandsOnTheBaselineOfItsRow()
+{
+    LockRecord record = lock(0, m_clock->now() + 1min);
+    record.key = record.token = "HHHH";
+    m_model->apply(only(record));
+    QTRY_COMPARE(m_model->rowCount(), 1);
+    m_view->clearFocus();
+    m_view->clearSelection();
+
+    const auto baseline = [this](LockColumn column) {
+        const QImage cell = m_view->viewport()->grab(m_view->visualRect(m_model->index(0, int(column)))).toImage();
+        int lowest = -1;
+        for (int i = 0; i < cell.width() * cell.height(); ++i) {
+            if (std::abs(qGray(cell.pixel(i % cell.width(), i / cell.width())) - qGray(cell.pixel(0, 0))) > 60)
+                lowest = i / cell.width();
+        }
+        return lowest;
+    };
+
+    // Without these fonts, Qt substitutes one whose ascent may equal that of the tokens.
+    for (const char* family : { "Roboto", "Noto Sans CJK SC", "DejaVu Serif" }) {
+        for (int size = 9; size <= 16; ++size) {
+            m_view->setFont(QFont(QString::fromLatin1(family), size));
+            QVERIFY(baseline(LockColumn::Key) > 0);
+            QCOMPARE(baseline(LockColumn::Token), baseline(LockColumn::Key));
+        }
+    }
+}
+
 void TestLockTableView::enterAndDoubleClickActivate()
 {
     m_model->apply(locks(10, m_clock->now()));
@@ -593,6 +649,56 @@ void TestLockTableView::columnsGiveWayInANarrowWindow()
     m_view->resize(2000, 500);
     QTRY_COMPARE(width(LockColumn::Owner), holder);
     QCOMPARE(width(LockColumn::Family), 150);
+}
+
+void TestLockTableView::settledColumnsTakeRoomOnlyFromTheKey()
+{
+    const auto widths = [this] {
+        QList<int> all;
+        for (int column = 0; column < lockColumnCount; ++column)
+            all += m_view->columnWidth(column);
+        return all;
+    };
+    m_view->resize(1300, 500);
+    m_model->apply(locks(3, m_clock->now()));
+    m_view->setColumnsSettled(true);
+    QTRY_VERIFY(m_view->viewport()->width() > 1200 && m_model->rowCount() == 3);
+    const QList<int> settled = widths();
+    const int tokenLeft = m_view->columnViewportPosition(int(LockColumn::Token));
+
+    // Under the pointer come a holder, waiters, and so many rows that the list scrolls.
+    pointAt(*m_view, middleOf(1));
+    LockRecord waitedFor = lock(1, m_clock->now() + 1min + 1s);
+    waitedFor.extras.set(&LockExtras::owner, QStringLiteral("billing-worker-7 (10.0.0.5:40312) · thread 57"));
+    waitedFor.extras.set(&LockExtras::waiters, 3);
+    m_model->apply(only(waitedFor));
+    m_view->setColumnWanted(LockColumn::Waiters, true);
+    m_view->resize(1300, 80);
+    QTest::qWait(1000); // longer than the pause between two measurements
+    QCOMPARE(widths(), settled);
+
+    pointAway(*m_view);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_view->isColumnHidden(int(LockColumn::Waiters)), 30'000);
+    QVERIFY(m_view->columnWidth(int(LockColumn::Owner)) > settled.at(int(LockColumn::Owner)));
+    QCOMPARE(m_view->columnViewportPosition(int(LockColumn::Token)), tokenLeft);
+    QCOMPARE(m_view->horizontalHeader()->length(), m_view->viewport()->width());
+
+    // A restart empties the list, and then a very long key arrives.
+    const QList<int> grown = widths();
+    waitedFor = lock(0, m_clock->now() + 1min);
+    waitedFor.key = QByteArray(200, 'k');
+    LockDelta restart = only(waitedFor);
+    restart.reset = true;
+    m_model->apply(std::move(restart));
+    m_view->setColumnWanted(LockColumn::Waiters, false);
+    m_view->setFamilyRedundant(true);
+    m_view->resize(1300, 500);
+    QTest::qWait(1000);
+    QCOMPARE(widths(), grown);
+
+    m_view->resize(1310, 500);
+    QTRY_VERIFY(m_view->isColumnHidden(int(LockColumn::Waiters)) && m_view->isColumnHidden(int(LockColumn::Family)));
+    QVERIFY(m_view->columnWidth(int(LockColumn::Token)) < grown.at(int(LockColumn::Token)));
 }
 
 void TestLockTableView::columnsAreChosen()

@@ -278,7 +278,7 @@ void FrameTest::columnsFitTheirContents()
     put("lock:a", "redis-py");
     put("lock:b", "distributedlock");
     QTRY_VERIFY(view->isColumnHidden(int(LockColumn::Waiters)));
-    QVERIFY(room(LockColumn::Owner) < 2 * widthOf("Holder"));
+    QTRY_VERIFY(room(LockColumn::Owner) < 2 * widthOf("Holder"));
     QTRY_VERIFY(room(LockColumn::Family) - FamilyDelegate::iconSpace > widthOf("distributedlock"));
 
     const int wholeToken = room(LockColumn::Token);

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QList>
+
+// The stored format of the lock list's columns. Pure functions, for any thread.
+
+namespace lockscope {
+
+inline constexpr quint8 layoutVersion = 2;
+/// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
+inline constexpr quint8 knowsTokenColumn = 1;
+/// The limits of a column's width, in pixels.
+inline constexpr int narrowestSection = 32;
+inline constexpr int widestSection = 4000;
+
+struct SavedColumn {
+    QByteArray id;
+    qint32 width = 0; ///< 0: the default
+    qint32 place = 0;
+    bool isHidden = false;
+};
+
+struct SavedLayout {
+    QByteArray sortColumn;
+    bool isDescending = false;
+    bool isKeyFitted = true;
+    QList<SavedColumn> columns;
+};
+
+/// The LockColumn with this stored ID, or -1.
+[[nodiscard]] int columnById(const QByteArray& id);
+/// Reads and upgrades a layout of any version. False if `saved` is no layout; `layout` is then unusable.
+[[nodiscard]] bool readSavedLayout(const QByteArray& saved, SavedLayout& layout);
+
+} // namespace lockscope
