@@ -16,14 +16,12 @@ namespace lockscope {
 
 namespace {
 
-constexpr int leastActivityPercent = 10;
-constexpr int mostActivityPercent = 90;
+constexpr double leastActivityPercent = 10;
+constexpr double mostActivityPercent = 90;
 constexpr int activityPercentStep = 5;
 constexpr int activityPercentBelowLongList = 32;
-/// The room of the list changes in steps, so that locks that come and go do not move the pane.
-constexpr int listRoomStep = 4;
-constexpr int leastListRoom = 8;
-constexpr qint64 listRoomLastsMs = 120'000;
+constexpr int leastListRoom = 3;
+constexpr qint64 crowdedListWaitsMs = 15'000;
 
 } // namespace
 
@@ -66,7 +64,7 @@ void ActivitySplitter::toggleFold()
     Q_EMIT choicesChanged();
 }
 
-void ActivitySplitter::choosePercent(int percent)
+void ActivitySplitter::choosePercent(double percent)
 {
     m_percent = std::clamp(percent, leastActivityPercent, mostActivityPercent);
     arrange(true);
@@ -75,7 +73,7 @@ void ActivitySplitter::choosePercent(int percent)
 
 bool ActivitySplitter::hasRoomForBoth() const { return height() >= m_pane->leastOpenHeight() * 5 / 2; }
 
-int ActivitySplitter::shownPercent() const { return qRound(100.0 * m_pane->height() / std::max(height(), 1)); }
+double ActivitySplitter::shownPercent() const { return 100.0 * m_pane->height() / std::max(height(), 1); }
 
 int ActivitySplitter::openHeight() const
 {
@@ -83,21 +81,23 @@ int ActivitySplitter::openHeight() const
         + m_listRoom * m_rows.verticalHeader()->defaultSectionSize() + 2 * m_rows.frameWidth();
     const int room = std::max(height() - handleWidth() - listHeight, height() * activityPercentBelowLongList / 100);
     const int automatic = std::min(room, m_pane->fullHeight());
-    return std::max(m_percent > 0 ? height() * m_percent / 100 : automatic, m_pane->leastOpenHeight());
+    return std::max(m_percent > 0 ? qRound(height() * m_percent / 100) : automatic, m_pane->leastOpenHeight());
 }
 
-/// The list gets more room at once, and gives it back when it has not come near needing it for a while.
+/// The pane may take spare room at once. The list gets room back only for rows that it has had for a while, so that
+/// locks that come and go do not move the divider back and forth.
 void ActivitySplitter::followList()
 {
-    const int rows = m_rows.model()->rowCount();
-    const int roomWithSpare = std::max(((rows + 1) / listRoomStep + 1) * listRoomStep, leastListRoom);
-    if (roomWithSpare + listRoomStep >= m_listRoom)
-        m_listFilledMs = m_pane->endMs();
+    const int rows = std::max(m_rows.model()->rowCount(), leastListRoom);
+    const int fittingRows = m_rows.viewport()->height() / m_rows.verticalHeader()->defaultSectionSize();
+    const bool hasWaited = std::abs(m_pane->endMs() - m_listFittedMs) >= crowdedListWaitsMs;
+    m_fewestRows = m_fewestRows > 0 ? std::min(m_fewestRows, rows) : rows;
+    m_listRoom = hasWaited ? m_fewestRows : std::min(std::max(m_listRoom, fittingRows), rows);
 
-    const bool isRoomUnused = std::abs(m_pane->endMs() - m_listFilledMs) >= listRoomLastsMs;
-    const bool wouldMovePointedRows = m_pane->underMouse() || (m_list->underMouse() && isRoomUnused);
-    if ((rows > m_listRoom || isRoomUnused) && !wouldMovePointedRows)
-        m_listRoom = roomWithSpare;
+    if (rows <= fittingRows || hasWaited) {
+        m_listFittedMs = m_pane->endMs();
+        m_fewestRows = 0;
+    }
 }
 
 /// The user may be about to click that row. A pointer that rests below the last row does not keep the pane closed.
@@ -118,8 +118,9 @@ void ActivitySplitter::followRows()
 void ActivitySplitter::arrange(bool isUsersChoice)
 {
     using Form = ActivityPane::Form;
-    const bool isOpen = !m_isCollapsed && m_hasRows && hasRoomForBoth();
     const bool wasOpen = m_pane->form() == Form::BelowList;
+    const bool keepsUsersHeight = wasOpen && m_percent > 0;
+    const bool isOpen = !m_isCollapsed && (m_hasRows || keepsUsersHeight) && hasRoomForBoth();
     m_pane->setForm(m_isExpanded ? Form::Expanded : isOpen ? Form::BelowList : Form::HeaderOnly);
     m_pane->layout()->activate(); // its maximum height depends on its form
     m_list->setHidden(m_isExpanded);
@@ -128,7 +129,8 @@ void ActivitySplitter::arrange(bool isUsersChoice)
     // Groups that come and go must not move or cover the row under the pointer.
     const bool isListAimedAt = openHeight() > m_pane->height() ? wouldCoverPointedRow() : m_list->underMouse();
     const bool isAimedAt = m_pane->underMouse() || (isListAimedAt && m_percent == 0);
-    const bool staysStill = isAimedAt && !isUsersChoice && wasOpen && height() > m_pane->height() * 5 / 4;
+    const bool leavesListRoom = height() - m_pane->height() > 2 * m_pane->headerHeight();
+    const bool staysStill = isAimedAt && !isUsersChoice && wasOpen && leavesListRoom;
     const int wanted = !isOpen ? m_pane->headerHeight() : staysStill ? m_pane->height() : openHeight();
     if (!m_isExpanded && wanted != m_pane->height())
         setSizes({ height() - handleWidth() - wanted, wanted });
@@ -144,7 +146,7 @@ QJsonObject ActivitySplitter::choices() const
 {
     QJsonObject stored;
     if (m_percent > 0)
-        stored.insert(u"percent", m_percent);
+        stored.insert(u"percent", qRound(m_percent));
     if (m_isCollapsed)
         stored.insert(u"collapsed", true);
     if (m_pane->period() != ActivityPeriod::TwoMinutes)
@@ -154,7 +156,7 @@ QJsonObject ActivitySplitter::choices() const
 
 void ActivitySplitter::setChoices(const QJsonObject& stored)
 {
-    const int percent = stored.value(u"percent").toInt();
+    const double percent = stored.value(u"percent").toInt();
     m_percent = percent > 0 ? std::clamp(percent, leastActivityPercent, mostActivityPercent) : 0;
     m_isCollapsed = stored.value(u"collapsed").toBool();
     if (const int period = stored.value(u"period").toInt(); period >= 0 && period < activityPeriodCount)

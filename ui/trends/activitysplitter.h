@@ -37,8 +37,8 @@ private:
     void followList();
     void arrange(bool isUsersChoice = false);
     void toggleFold();
-    void choosePercent(int percent);
-    [[nodiscard]] int shownPercent() const;
+    void choosePercent(double percent);
+    [[nodiscard]] double shownPercent() const;
     [[nodiscard]] int openHeight() const;
     [[nodiscard]] bool hasRoomForBoth() const;
     [[nodiscard]] bool wouldCoverPointedRow() const;
@@ -46,9 +46,10 @@ private:
     QWidget* m_list;
     const QTableView& m_rows;
     ActivityPane* m_pane;
-    int m_percent = 0; // of the height, for the open pane; 0 unless the user has set it
+    double m_percent = 0; // of the height, for the open pane; 0 unless the user has set it
     int m_listRoom = 0; // in rows
-    qint64 m_listFilledMs = 0; // when the list last needed its room
+    int m_fewestRows = 0; // of the list, since m_listFittedMs
+    qint64 m_listFittedMs = 0; // when the list last had room for its rows, or got more room
     bool m_hasRows = false; // lags behind the pane while opening it would cover the row under the pointer
     bool m_isCollapsed = false;
     bool m_isExpanded = false;

@@ -141,8 +141,8 @@ void GroupMetricsModel::reorder()
                                              : metricSortValue(one, column) < metricSortValue(other, column);
     };
     const auto comesFirst = [&](const ActivityRow& one, const ActivityRow& other) {
-        if (m_sortColumn >= 0 && isLess(one, other) != isLess(other, one))
-            return isLess(one, other) == (m_sortOrder == Qt::AscendingOrder);
+        if (m_sortColumn >= 0)
+            return m_sortOrder == Qt::AscendingOrder ? isLess(one, other) : isLess(other, one);
         return ranks.value(one.group.place) < ranks.value(other.group.place);
     };
     if (std::ranges::is_sorted(m_rows, comesFirst))
@@ -150,7 +150,7 @@ void GroupMetricsModel::reorder()
 
     Q_EMIT layoutAboutToBeChanged();
     const QList<ActivityRow> before = m_rows;
-    std::ranges::sort(m_rows, comesFirst);
+    std::ranges::stable_sort(m_rows, comesFirst);
 
     // The keyboard focus stays on its group.
     QHash<LockPlace, int> rowOf;

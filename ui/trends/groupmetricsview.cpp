@@ -21,18 +21,18 @@ namespace lockscope {
 namespace {
 
 /// In pixels, by MetricColumn; 0 for an omitted column. Every bar of a chart gets the same whole number of pixels.
-/// `names` is the width of the longest name.
-std::array<int, metricColumnCount> metricColumnWidths(int room, int digit, int names, bool hasNotes)
+/// `names` is the width of the longest name so far. Later names and notes must find their room without a change.
+std::array<int, metricColumnCount> metricColumnWidths(int room, int digit, int names)
 {
     using enum MetricColumn;
     constexpr int narrowestChart = 2 * activityBarCount + 2 * metricCellMargin;
-    const int group = std::max(std::min(names, room * 2 / 5), 12 * digit);
-    std::array<int, metricColumnCount> widths { group, (hasNotes ? 35 : 8) * digit, 11 * digit, narrowestChart,
-        10 * digit, narrowestChart, 14 * digit, 8 * digit };
+    const int group = std::max({ std::min(names, room * 2 / 5), std::min(36 * digit, room / 5), 12 * digit });
+    std::array<int, metricColumnCount> widths { group, 35 * digit, 11 * digit, narrowestChart, 10 * digit,
+        narrowestChart, 14 * digit, 8 * digit };
     const auto spare = [&] { return room - std::accumulate(widths.begin(), widths.end(), 0); };
 
     for (const MetricColumn column : { RateChart, Waiting, Busy, Median, HoldChart }) {
-        if (spare() < (hasNotes ? -12 * digit : 0)) // notes can be elided a little
+        if (spare() < -12 * digit) // notes can be elided a little
             widths[size_t(column)] = 0;
     }
 
@@ -65,6 +65,7 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     setSelectionMode(NoSelection);
     setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // blank while idle; appearing would shift the columns
     setMouseTracking(true);
 
     QHeaderView* header = horizontalHeader();
@@ -72,10 +73,10 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     header->setSectionsClickable(true);
     header->setSortIndicator(-1, Qt::AscendingOrder);
     connect(header, &QHeaderView::sectionClicked, this, &GroupMetricsView::cycleSort);
-    connect(&groups, &QAbstractItemModel::dataChanged, this, &GroupMetricsView::followContents);
-    connect(&groups, &QAbstractItemModel::rowsRemoved, this, [this] {
-        if (m_groups.rowCount() == 0)
-            followContents();
+    // Visible columns change only with the width.
+    connect(&groups, &QAbstractItemModel::dataChanged, this, [this] {
+        if (!isVisible())
+            fitColumns();
     });
 
     QMenu* sorting = m_menu->addMenu(tr("Sort by"));
@@ -85,29 +86,17 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     }
 }
 
-// The columns only grow while there are rows, so that groups that come and go do not shift them back and forth.
-void GroupMetricsView::followContents()
+void GroupMetricsView::fitColumns()
 {
     constexpr int mostMeasuredRows = 100;
-    int names = m_groups.rowCount() > 0 ? m_namesWidth : 0;
-    bool hasNotes = m_groups.rowCount() > 0 && m_hasNotes;
+    int names = 0;
     for (int row = 0; row < std::min(m_groups.rowCount(), mostMeasuredRows); ++row) {
         const QString name = m_groups.index(row, int(MetricColumn::Group)).data().toString();
         names = std::max(names, fontMetrics().horizontalAdvance(name) + 2 * metricCellMargin + 1);
-        hasNotes = hasNotes || m_groups.rows().at(row).newsRank() > 0;
     }
 
-    const bool hasChanged = names != m_namesWidth || hasNotes != m_hasNotes;
-    m_namesWidth = names;
-    m_hasNotes = hasNotes;
-    if (hasChanged)
-        fitColumns();
-}
-
-void GroupMetricsView::fitColumns()
-{
-    const auto widths
-        = metricColumnWidths(viewport()->width(), fontMetrics().horizontalAdvance(u'0'), m_namesWidth, m_hasNotes);
+    m_fittedWidth = viewport()->width();
+    const auto widths = metricColumnWidths(m_fittedWidth, fontMetrics().horizontalAdvance(u'0'), names);
     for (int column = 0; column < metricColumnCount; ++column) {
         setColumnHidden(column, widths[size_t(column)] == 0);
         if (widths[size_t(column)] > 0)
@@ -164,7 +153,7 @@ bool GroupMetricsView::viewportEvent(QEvent* event)
         hover(rowAt(int(static_cast<QMouseEvent*>(event)->position().y())));
     if (event->type() == QEvent::Leave || event->type() == QEvent::Hide)
         hover(-1);
-    if (event->type() == QEvent::Resize)
+    if (event->type() == QEvent::Resize && viewport()->width() != m_fittedWidth)
         fitColumns();
 
     const auto* help = event->type() == QEvent::ToolTip ? static_cast<QHelpEvent*>(event) : nullptr;

@@ -28,7 +28,6 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
-    void followContents();
     void fitColumns();
     void cycleSort(int column);
     void hover(int row);
@@ -38,8 +37,7 @@ private:
     GroupMetricsModel& m_groups;
     QMenu* m_menu;
     QPersistentModelIndex m_pressed;
-    int m_namesWidth = 0; // in pixels
-    bool m_hasNotes = false;
+    int m_fittedWidth = 0; // of the viewport
     int m_hoveredRow = -1;
     int m_sortColumn = -1;
     bool m_isSortReversed = false;

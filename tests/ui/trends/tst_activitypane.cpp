@@ -129,6 +129,8 @@ private Q_SLOTS:
     void chartsHaveATextAlternative();
     void thePaneTakesWhatAShortListLeaves();
     void newsComesFirstUnlessPointedAtOrSorted();
+    void equalRowsAndAllColumnsStay();
+    void aDraggedDividerStaysWithoutRows();
     void rowsAreLinks();
     void withoutActivityOrRoomOnlyTheHeaderShows();
     void thePaneDoesNotOpenUnderThePointer();
@@ -181,6 +183,7 @@ void ActivityPaneTest::chartsHaveATextAlternative()
 void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
 {
     PaneHost host;
+    host.locks->setAttribute(Qt::WA_UnderMouse, false);
     QCOMPARE(host.ui.pane->height(), host.ui.pane->fullHeight());
 
     // From here on, its rows need more than the list leaves.
@@ -194,20 +197,22 @@ void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
         }
         return host.ui.pane->height();
     };
+    const auto listRoom = [&host] { return host.locks->viewport()->height() / host.locks->rowHeight(0); };
+    heightAfter(9, 30);
+    QCOMPARE(listRoom(), 9);
     const int belowShortList = heightAfter(4, 10);
-    QVERIFY(host.ui.percent() > 60);
-    for (const int locks : { 0, 8, 1, 7 })
-        QCOMPARE(heightAfter(locks, 10), belowShortList);
-    QVERIFY(host.locks->viewport()->height() >= 8 * host.locks->rowHeight(0));
+    QCOMPARE(listRoom(), 4);
 
-    host.locks->setAttribute(Qt::WA_UnderMouse, false);
+    // Locks that come and go do not move the divider.
+    for (const int locks : { 8, 4, 7, 4 })
+        QCOMPARE(heightAfter(locks, 10), belowShortList);
+
     host.ui.pane->setAttribute(Qt::WA_UnderMouse);
-    QCOMPARE(heightAfter(40, 10), belowShortList);
+    QCOMPARE(heightAfter(40, 20), belowShortList);
     host.ui.pane->setAttribute(Qt::WA_UnderMouse, false);
     const int belowLongList = heightAfter(40, 10);
     QCOMPARE(host.ui.percent(), 32);
-    QCOMPARE(heightAfter(2, 60), belowLongList);
-    QCOMPARE(heightAfter(2, 70), belowShortList);
+    QCOMPARE(heightAfter(4, 10), belowShortList);
     QVERIFY(host.splitter->choices().isEmpty());
 
     // The split of the user wins, even if it equals the default.
@@ -258,6 +263,50 @@ void ActivityPaneTest::newsComesFirstUnlessPointedAtOrSorted()
     QTest::keyClick(ui.view, Qt::Key_Space);
     QCOMPARE(ui.view->horizontalHeader()->sortIndicatorSection(), -1);
     QCOMPARE(ui.names(), newsFirst);
+}
+
+void ActivityPaneTest::equalRowsAndAllColumnsStay()
+{
+    PaneHost host;
+    const auto widths = [&host] {
+        QList<int> all;
+        for (int column = 0; column < metricColumnCount; ++column)
+            all += host.ui.view->columnWidth(column);
+        return all;
+    };
+    const QList<int> before = widths();
+    const QString names = host.ui.names();
+
+    // No group has known waiters. Expiries would put the carts first in the default order.
+    host.ui.model->sort(int(MetricColumn::Waiting), Qt::DescendingOrder);
+    host.shop.use("lock:cart:1", 3000, 1, LockEventKind::Expired);
+    for (char name = 'g'; name <= 'z'; ++name)
+        host.shop.use("lock:" + QByteArray(70, name), 1, 10);
+    host.shop.tick();
+    host.refresh();
+    QVERIFY2(host.ui.names().startsWith(names + u' '), qPrintable(host.ui.names()));
+    QCOMPARE(widths(), before);
+}
+
+void ActivityPaneTest::aDraggedDividerStaysWithoutRows()
+{
+    PaneHost host;
+    const auto growthAfterDrag = [&host](int pixels) {
+        const int before = host.ui.pane->height();
+        QSplitterHandle* handle = host.splitter->handle(1);
+        const QPoint grip = handle->rect().center();
+        QTest::mousePress(handle, Qt::LeftButton, {}, grip);
+        QTest::mouseMove(handle, grip - QPoint(0, pixels));
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, grip);
+        return host.ui.pane->height() - before;
+    };
+    const int growth = growthAfterDrag(40);
+    QCOMPARE(growthAfterDrag(41), growth + 1); // it does not snap
+
+    const int dragged = host.ui.pane->height();
+    host.ui.pane->setTable({}, {});
+    QCoreApplication::processEvents();
+    QCOMPARE(host.ui.pane->height(), dragged);
 }
 
 void ActivityPaneTest::rowsAreLinks()
