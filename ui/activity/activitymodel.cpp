@@ -4,7 +4,6 @@
 #include "base/durationtext.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
-#include "common/widgets/bytesview.h"
 #include "common/widgets/plaintip.h"
 #include "locks/holdend.h"
 
@@ -163,9 +162,7 @@ QVariant ActivityModel::data(const QModelIndex& index, int role) const
     if (!event)
         return {};
     if (ActivityColumn(index.column()) == ActivityColumn::Time)
-        return role == Qt::DisplayRole ? QVariant(wallTimeText(event->atMs))
-            : role == Qt::FontRole     ? QVariant(fixedFont())
-                                       : QVariant();
+        return role == Qt::DisplayRole ? QVariant(wallTimeText(event->atMs)) : QVariant();
     const Tone tone = lockEventTone(event->kind);
     switch (role) {
     case Qt::DisplayRole:

@@ -13,7 +13,6 @@
 #include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/separatorline.h"
@@ -22,6 +21,7 @@
 #include "reports/facts/facttext.h"
 
 #include <QCoreApplication>
+#include <QResizeEvent>
 #include <QToolButton>
 
 namespace lockscope {
@@ -66,6 +66,15 @@ bool describesSameHold(const LockCard& one, const LockCard& other)
         && one.warnings.size() == other.warnings.size() && hasSame(CardFact::Holder) && hasSame(CardFact::Token);
 }
 
+/// Locks can leave a selection or a problem by themselves, and then the card is still about the same thing.
+bool isOtherCardTarget(const LockSubject& next, const LockSubject& shown)
+{
+    const auto isShown = [&shown](const LockSubject::Lock& lock) {
+        return std::ranges::count(shown.locks, lock.key, &LockSubject::Lock::key) > 0;
+    };
+    return !next.locks.isEmpty() && !isShown(next.locks.constFirst()) && !isShown(next.locks.constLast());
+}
+
 /// Each level of nested layouts takes one turn of the event loop, so new texts could be painted in the old geometry.
 void layOutCardNow(QWidget& card)
 {
@@ -100,6 +109,7 @@ CardView::CardView(Settings& settings, QWidget* parent)
     : QScrollArea(parent)
     , m_settings(settings)
     , m_verdict(new Badge(this))
+    , m_summary(new QWidget(this))
     , m_subject(keyWrappingLabel(this))
     , m_place(mutedLabel({}, this))
     , m_reason(keyWrappingLabel(this))
@@ -113,6 +123,7 @@ CardView::CardView(Settings& settings, QWidget* parent)
 {
     setObjectName(QStringLiteral("card"));
     setUpScrolling(this, tr("Details"));
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // serves as the margin; appearing would wrap the text anew
     setMinimumWidth(280);
     m_verdict->setObjectName(QStringLiteral("verdict"));
     m_subject->setObjectName(QStringLiteral("subject"));
@@ -133,12 +144,11 @@ CardView::CardView(Settings& settings, QWidget* parent)
     heading->setSpacing(2);
     auto* folds = addParts(new QVBoxLayout, { m_folds[0].section, m_folds[1].section });
     folds->setSpacing(2);
-    addParts(
-        paddedLayout<QVBoxLayout>(content, { paneMargin, controlSpacing, paneMargin, controlSpacing }, controlSpacing),
-        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, m_notes, folds,
-            boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(m_summary, controlSpacing),
+        { heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_notes, boxStretch(1) });
+    addParts(paddedLayout<QVBoxLayout>(content, { paneMargin, controlSpacing, 0, controlSpacing }, controlSpacing),
+        { m_verdict, m_step->buttons(), m_ownControls, m_summary, folds, boxStretch(1) });
     setWidget(content);
-    orderTabs(content->layout());
 
     // A selected text is not updated, and must not keep a holder on the screen.
     connect(&Presentation::instance(), &Presentation::changed, this, &CardView::forgetSelections);
@@ -154,7 +164,17 @@ void CardView::buildFacts()
         value->setObjectName(QString::fromLatin1(names.at(size_t(fact))));
         makeCardTabStop(value);
     }
-    m_facts->valueLabel(qsizetype(CardFact::Token))->setFont(fixedFont());
+    useFixedFontOnBaseline(*m_facts->valueLabel(qsizetype(CardFact::Token)));
+}
+
+/// A screen reader reads the facts on the way to the buttons, although these stand above them.
+void CardView::orderCardTabs()
+{
+    QList<QWidget*> stops { this };
+    for (const QWidget* part : { m_summary, m_step->buttons(), m_ownControls, m_folds[0].section, m_folds[1].section })
+        stops += tabStops(part->layout());
+    for (qsizetype i = 1; i < stops.size(); ++i)
+        setTabOrder(stops.at(i - 1), stops.at(i));
 }
 
 CardView::FoldParts CardView::buildFold(const QString& name, const QString& title)
@@ -162,7 +182,7 @@ CardView::FoldParts CardView::buildFold(const QString& name, const QString& titl
     const FoldParts fold { new QWidget(this), new QToolButton(this), new QWidget(this), new FactRows(this) };
     fold.button->setObjectName(name + u"Fold");
     setUpFold(fold.button, title, fold.content);
-    paddedLayout<QVBoxLayout>(fold.content, { 0, 2, 0, 6 }, 6)->addWidget(fold.rows);
+    addParts(paddedLayout<QVBoxLayout>(fold.content, { 0, 2, 0, 6 }, 6), { fold.rows, boxStretch(1) });
     addParts(flushLayout<QVBoxLayout>(fold.section, 2), { separatorLine(this), fold.button, fold.content });
 
     connect(fold.button, &QToolButton::toggled, this, [this, name](bool isOpen) { rememberFold(name, isOpen); });
@@ -187,7 +207,41 @@ void CardView::showEvent(QShowEvent* event)
     const QStringList open = m_settings.value(Setting::OpenFolds).toStringList();
     for (const FoldParts& fold : m_folds)
         fold.button->setChecked(open.contains(fold.button->objectName().remove(QStringLiteral("Fold"))));
+    orderCardTabs(); // the page has ordered them by their positions
     QScrollArea::showEvent(event);
+}
+
+void CardView::resizeEvent(QResizeEvent* event)
+{
+    QScrollArea::resizeEvent(event);
+    if (event->size().width() == event->oldSize().width())
+        return;
+
+    forgetRoom();
+    keepRoom();
+}
+
+/// The text above each fold gets two spare lines if the card has room for them, and never gives room back. A fold then
+/// moves only for text that would not fit otherwise.
+void CardView::keepRoom()
+{
+    if (!isVisible())
+        return;
+
+    const int closedFolds = 3 * controlHeightFor(fontMetrics());
+    for (QWidget* part : { m_summary, m_folds[0].content }) {
+        const int needed = part->isVisible() ? part->layout()->totalHeightForWidth(m_summary->width()) : 0;
+        const int free = viewport()->height() - m_summary->y() - needed - closedFolds;
+        if (needed > part->minimumHeight())
+            part->setMinimumHeight(needed + std::clamp(free, 0, 2 * rowHeightFor(fontMetrics())));
+    }
+    layOutCardNow(*this);
+}
+
+void CardView::forgetRoom()
+{
+    for (QWidget* part : { m_summary, m_folds[0].content })
+        part->setMinimumHeight(0);
 }
 
 QSize CardView::sizeHint() const { return { 320, 320 }; }
@@ -196,34 +250,34 @@ QWidget* CardView::verdictBadge() const { return m_verdict; }
 
 void CardView::setPlace(const QString& text) { showCardText(m_place, text); }
 
-void CardView::setOwnControls(QWidget* controls)
-{
-    m_ownControls->layout()->addWidget(controls);
-    orderTabs(widget()->layout());
-}
+void CardView::setOwnControls(QWidget* controls) { m_ownControls->layout()->addWidget(controls); }
 
 void CardView::showOwnControls(bool isShown)
 {
     m_ownControls->setVisible(isShown);
-    m_step->setHidden(isShown);
+    m_step->buttons()->setHidden(isShown);
+    showStepText();
 }
+
+void CardView::showStepText() { m_step->setVisible(m_ownControls->isHidden() && m_step->hasText()); }
 
 void CardView::addToFold(Fold fold, QWidget* widget)
 {
-    m_folds.at(size_t(fold)).content->layout()->addWidget(widget);
-    orderTabs(QScrollArea::widget()->layout());
+    // The buttons for the value stand above its changing rows.
+    auto* column = static_cast<QBoxLayout*>(m_folds.at(size_t(fold)).content->layout());
+    column->insertWidget(fold == Fold::Value ? 0 : column->count() - 1, widget);
 }
 
-void CardView::addTokenButton(QWidget* button)
-{
-    m_facts->addButton(qsizetype(CardFact::Token), button);
-    orderTabs(widget()->layout());
-}
+void CardView::addTokenButton(QWidget* button) { m_facts->addButton(qsizetype(CardFact::Token), button); }
 
 void CardView::showCard(const LockCard& card, const LockSubject& target, const FactSheet* sheet)
 {
     if (!describesSameHold(card, m_card))
         forgetSelections();
+    if (isOtherCardTarget(target, m_target) || !isVisible()) {
+        m_step->forgetPlaces();
+        forgetRoom();
+    }
     m_card = card;
     m_target = target;
 
@@ -233,8 +287,10 @@ void CardView::showCard(const LockCard& card, const LockSubject& target, const F
     setTextTone(*m_warnings, CardTone::Warning);
     m_holdSteps->showSteps(holdStepTable(sheet, card.shownHold));
     m_step->showStep(card, target);
+    showStepText();
     showEvidence();
     layOutCardNow(*this);
+    keepRoom();
     Q_EMIT cardShown();
 }
 

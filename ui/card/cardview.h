@@ -19,8 +19,8 @@ class Settings;
 class StepBox;
 struct FactSheet;
 
-/// Lays a card out: the verdict, the facts, the warnings and the next step, above two folds. It decides nothing. GUI
-/// thread.
+/// Lays a card out: the verdict and the buttons, then the facts, the warnings and the next step, above two folds. While
+/// it shows the same locks, text that becomes shorter leaves its room empty. It decides nothing. GUI thread.
 class CardView final : public QScrollArea {
     Q_OBJECT
 public:
@@ -40,10 +40,11 @@ public:
 
     /// A muted line below the subject, such as its database; empty: none.
     void setPlace(const QString& text);
-    /// Takes ownership of a widget that stands in place of the next step during showOwnControls(true).
+    /// Takes ownership of a widget that replaces the next step and its buttons during showOwnControls(true).
     void setOwnControls(QWidget* controls);
     void showOwnControls(bool isShown);
-    /// Takes ownership of a widget that follows the fold's rows. A fold is hidden while its rows and widgets are.
+    /// Takes ownership of a widget. It follows the rows of Evidence, or precedes those of Value.
+    /// A fold is hidden while its rows and widgets are.
     void addToFold(Fold fold, QWidget* widget);
     /// The empty layout between the next step and the folds, for the caller's widgets.
     [[nodiscard]] QBoxLayout* notes() const { return m_notes; }
@@ -57,6 +58,7 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct FoldParts {
@@ -69,7 +71,11 @@ private:
     void buildFacts();
     [[nodiscard]] FoldParts buildFold(const QString& name, const QString& title);
     void rememberFold(const QString& name, bool isOpen);
+    void orderCardTabs();
+    void keepRoom();
+    void forgetRoom();
     void showHeading();
+    void showStepText();
     void showEvidence();
     void forgetSelections();
 
@@ -77,6 +83,7 @@ private:
     LockCard m_card;
     LockSubject m_target;
     Badge* m_verdict;
+    QWidget* m_summary; // the text between the buttons and the folds
     QLabel* m_subject;
     QLabel* m_place;
     QLabel* m_reason;

@@ -3,6 +3,7 @@
 
 #include "common/livetext.h"
 #include "common/locktext.h"
+#include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -16,6 +17,7 @@ namespace {
 
 constexpr int factColumnGap = 12;
 constexpr int factRemarkGap = 4;
+constexpr int spareRemarkDigits = 10;
 
 /// Inserted break characters would be copied with the text. QLabel has no option to break a word, and resets the wrap
 /// mode of its document with each layout.
@@ -73,6 +75,13 @@ QLabel* keyWrappingLabel(QWidget* parent)
     auto* label = new QLabel(parent);
     makeKeyWrapping(*label);
     return label;
+}
+
+void useFixedFontOnBaseline(QLabel& label)
+{
+    const int ascent = label.fontMetrics().ascent();
+    label.setFont(fixedFont());
+    label.setContentsMargins(0, std::max(ascent - label.fontMetrics().ascent(), 0), 0, 0);
 }
 
 void setTextTone(QLabel& label, CardTone tone)
@@ -169,7 +178,8 @@ void FactRows::showLine(const Line& line, const Row& row)
         line.button->setVisible(isShown);
 }
 
-/// A remark follows its value on the same line if both fit, and otherwise stands below it.
+/// A remark follows its value on the same line if both fit, and otherwise stands below it. It moves up only with
+/// room to spare, because the length of an age changes every second.
 void FactRows::placeRemarks()
 {
     const QFontMetrics metrics = fontMetrics();
@@ -180,8 +190,9 @@ void FactRows::placeRemarks()
 
     for (const Line& line : std::as_const(m_lines)) {
         const QString inlineRemark = QStringLiteral("\u00b7 ") + line.text->remark;
+        const int spare = line.text->wordWrap() ? spareRemarkDigits * metrics.horizontalAdvance(u'0') : 0;
         const bool isInline = !line.remark->isHidden()
-            && metrics.horizontalAdvance(line.text->text()) + metrics.horizontalAdvance(inlineRemark) <= room;
+            && metrics.horizontalAdvance(line.text->text()) + metrics.horizontalAdvance(inlineRemark) + spare <= room;
         setLiveText(line.remark, isInline ? inlineRemark : line.text->remark);
 
         const auto direction = isInline || line.button ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;

@@ -12,6 +12,8 @@ namespace lockscope {
 
 /// A textLabel() that also breaks a word which is wider than the label, such as a key.
 [[nodiscard]] QLabel* keyWrappingLabel(QWidget* parent);
+/// Gives a label that is aligned to the top the fixed-width font, on the baseline of its neighbors.
+void useFixedFontOnBaseline(QLabel& label);
 /// Colors the label's text as the theme does now.
 void setTextTone(QLabel& label, CardTone tone);
 /// The remark of a value, with "as of" before an age that would otherwise stand alone.

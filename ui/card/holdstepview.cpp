@@ -5,7 +5,6 @@
 #include "card/factrows.h"
 #include "common/livetext.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
 
 #include <QGridLayout>
@@ -42,7 +41,7 @@ HoldStepView::HoldStepView(QWidget* parent)
 void HoldStepView::addLine()
 {
     const Line line { keyWrappingLabel(this), keyWrappingLabel(this), keyWrappingLabel(this), keyWrappingLabel(this) };
-    line.command->setFont(fixedFont());
+    useFixedFontOnBaseline(*line.command);
 
     for (QLabel* cell : { line.time, line.client, line.command, line.outcome })
         scaleFont(cell, 0.92);

@@ -12,6 +12,9 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include <algorithm>
+#include <functional>
+
 namespace lockscope {
 
 namespace {
@@ -44,6 +47,20 @@ QString stepBoxText(const LockCard& card)
     return card.next.text + u' ' + release->text;
 }
 
+bool keepsButtonPlace(const QPushButton* button) { return button->sizePolicy().retainSizeWhenHidden(); }
+
+void setKeepsButtonPlace(QPushButton* button, bool keepsPlace)
+{
+    QSizePolicy policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(keepsPlace);
+    button->setSizePolicy(policy);
+}
+
+QString releaseButtonText(qsizetype count)
+{
+    return count > 1 ? StepBox::tr("Force-release %L1…").arg(count) : StepBox::tr("Force-release…");
+}
+
 } // namespace
 
 StepBox::StepBox(QWidget* parent)
@@ -54,14 +71,14 @@ StepBox::StepBox(QWidget* parent)
     setAccessibleName(tr("Next step"));
     m_text->setObjectName(QStringLiteral("nextStep"));
     new WrapLayout(m_buttons, { 6, 6 });
-    m_step = addButton({});
-    m_step->setObjectName(QStringLiteral("takeStep"));
+    addStepButton(StepAction::TestLock, LockRequest::Action::Test);
+    addStepButton(StepAction::CheckServer, LockRequest::Action::CheckServer);
+    addStepButton(StepAction::Diagnose, LockRequest::Action::Trace);
     m_release = addButton({});
     m_release->setObjectName(QStringLiteral("releaseCardLocks"));
     markDestructive(m_release);
-    addParts(paddedLayout<QVBoxLayout>(this, stepPadding, 8), { m_text, m_buttons });
+    paddedLayout<QVBoxLayout>(this, stepPadding)->addWidget(m_text);
 
-    connect(m_step, &QPushButton::clicked, this, &StepBox::takeStep);
     connect(m_release, &QPushButton::clicked, this,
         [this] { sendLockRequest(*this, LockRequest::Action::Release, m_target); });
 }
@@ -70,58 +87,83 @@ QPushButton* StepBox::addButton(const QString& text)
 {
     auto* button = new QPushButton(text, m_buttons);
     m_buttons->layout()->addWidget(button);
+    m_all.prepend(button);
     return button;
 }
+
+void StepBox::addStepButton(StepAction action, LockRequest::Action request)
+{
+    QPushButton* button = addButton(stepButtonText(action));
+    button->setObjectName(QStringLiteral("takeStep"));
+    m_steps.insert(action, button);
+    connect(button, &QPushButton::clicked, this, [this, request] { sendLockRequest(*this, request, m_target); });
+}
+
+bool StepBox::hasText() const { return !m_text->text().isEmpty(); }
 
 bool StepBox::offersRelease() const { return !m_release->isHidden(); }
 
 void StepBox::showStep(const LockCard& card, const LockSubject& target)
 {
-    m_action = card.next.action;
     m_target = target;
     const qsizetype allowed = target.mostReleased < 0 ? target.locks.size() : target.mostReleased;
     m_target.mostReleased = std::min({ card.releaseCount, target.locks.size(), allowed });
 
     // Presentation mode refuses releases and traces.
-    const bool canAct = !Presentation::isOn() && (!target.locks.isEmpty() || m_action == StepAction::CheckServer);
-    m_step->setText(stepButtonText(m_action));
-    m_step->setVisible(canAct && !m_step->text().isEmpty());
-    m_release->setText(
-        m_target.mostReleased > 1 ? tr("Force-release %L1…").arg(m_target.mostReleased) : tr("Force-release…"));
-    m_release->setVisible(canAct && m_target.mostReleased > 0);
+    const StepAction action = card.next.action;
+    const bool canAct = !Presentation::isOn() && (!target.locks.isEmpty() || action == StepAction::CheckServer);
+    for (QPushButton* button : std::as_const(m_steps))
+        button->setVisible(canAct && button == m_steps.value(action));
+    showRelease(canAct);
+    placeButtons();
 
     const QString text = stepBoxText(card);
-    if (text.isEmpty() != m_text->isHidden()) {
-        layout()->setContentsMargins(text.isEmpty() ? QMargins() : stepPadding);
-        m_text->setHidden(text.isEmpty());
-        update();
-    }
     setLiveText(m_text, text);
 
     // The text is no tab stop, so a screen reader gets it with the buttons.
-    for (QPushButton* button : { m_step, m_release }) {
-        if (button->accessibleDescription() != text)
+    for (QPushButton* button : { m_steps.value(action), m_release }) {
+        if (button && button->accessibleDescription() != text)
             button->setAccessibleDescription(text);
     }
-
-    const QList<QPushButton*> buttons = m_buttons->findChildren<QPushButton*>();
-    m_buttons->setHidden(std::ranges::all_of(buttons, &QWidget::isHidden));
 }
 
-void StepBox::takeStep()
+/// The button has room for the count of all locks, because more or fewer of them can become stuck.
+void StepBox::showRelease(bool canAct)
 {
-    using Action = LockRequest::Action;
-    const Action action = m_action == StepAction::Diagnose ? Action::Trace
-        : m_action == StepAction::TestLock                 ? Action::Test
-                                                           : Action::CheckServer;
-    sendLockRequest(*this, action, m_target);
+    m_release->setText(releaseButtonText(m_target.mostReleased));
+    m_release->setVisible(canAct && m_target.mostReleased > 0);
+
+    const QFontMetrics metrics = m_release->fontMetrics();
+    const int forCount = metrics.horizontalAdvance(releaseButtonText(m_target.locks.size()))
+        - metrics.horizontalAdvance(m_release->text());
+    if (!keepsButtonPlace(m_release))
+        m_release->setMinimumWidth(m_release->sizeHint().width() + forCount);
+}
+
+/// New buttons follow those that have their places.
+void StepBox::placeButtons()
+{
+    QList<QPushButton*> unplaced = m_all;
+    unplaced.removeIf(keepsButtonPlace);
+    if (std::ranges::all_of(unplaced, &QWidget::isHidden))
+        return;
+
+    std::ranges::stable_partition(unplaced, std::not_fn(&QWidget::isHidden));
+    for (QPushButton* button : std::as_const(unplaced)) {
+        m_buttons->layout()->removeWidget(button);
+        m_buttons->layout()->addWidget(button);
+        setKeepsButtonPlace(button, !button->isHidden());
+    }
+}
+
+void StepBox::forgetPlaces()
+{
+    for (QPushButton* button : std::as_const(m_all))
+        setKeepsButtonPlace(button, false);
 }
 
 void StepBox::paintEvent(QPaintEvent*)
 {
-    if (m_text->isHidden())
-        return;
-
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);

@@ -10,7 +10,6 @@
 #include "common/presentation.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
 #include "common/widgets/wraplayout.h"
@@ -95,7 +94,7 @@ QWidget* LockDetailsPanel::takeHeading()
 {
     auto* heading = new QWidget;
     QWidget* badge = m_card->verdictBadge();
-    flushLayout<QHBoxLayout>(heading)->addWidget(badge);
+    flushLayout<QHBoxLayout>(heading)->addWidget(badge, 0, Qt::AlignLeading);
 
     const auto followPage = [this, badge] { badge->setVisible(m_pages->currentWidget() == m_card); };
     connect(m_pages, &QStackedWidget::currentChanged, badge, followPage);
@@ -167,7 +166,7 @@ QWidget* LockDetailsPanel::buildHistory()
     const int line = view->fontMetrics().height() + 6;
     view->verticalHeader()->setDefaultSectionSize(line);
     view->horizontalHeader()->resizeSection(
-        int(ActivityColumn::Time), QFontMetrics(fixedFont()).horizontalAdvance(QStringLiteral("00:00:00.00000")));
+        int(ActivityColumn::Time), view->fontMetrics().horizontalAdvance(QStringLiteral("00:00:00.000000")));
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 

@@ -217,7 +217,9 @@ QWidget* LocksPage::buildDetails()
     close->setAccessibleName(close->toolTip());
     connect(close, &QToolButton::clicked, this, &LocksPage::detailsClosed);
 
-    auto* header = addParts(new QHBoxLayout, { m_parts.verdict, boxStretch(1), actions, close });
+    // A long verdict must not push the divider.
+    m_parts.verdict->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* header = addParts(new QHBoxLayout, { { m_parts.verdict, 1 }, actions, close });
     header->setContentsMargins(paneMargin, controlSpacing, controlSpacing / 2, 0);
     addParts(flushLayout<QVBoxLayout>(panel, 0), { header, { m_parts.details, 1 }, buildNormalButton(panel) });
     m_context.pages.addPanel(ActionId::ShowDetails, m_parts.details);

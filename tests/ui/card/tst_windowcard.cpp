@@ -4,6 +4,7 @@
 #include "card/cardview.h"
 #include "card/factrows.h"
 #include "card/holdstepview.h"
+#include "card/stepbox.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "incidents/incidentspage.h"
@@ -121,6 +122,7 @@ private Q_SLOTS:
     void theButtonTargetsWhatTheCardDescribes();
     void eachStepButtonOpensItsPage();
     void aTracedProblemShowsItsSteps();
+    void buttonsKeepTheirPlacesWhileTheCardChanges();
     void aWarningIsNeverFolded();
     void valuesHaveRoomWhicheverFactsAreShown();
     void evidenceLeavesRoomForTheNextStep();
@@ -382,6 +384,59 @@ void WindowCardTest::aTracedProblemShowsItsSteps()
 
     Presentation::instance().setOn(true);
     QTRY_VERIFY_WITH_TIMEOUT(steps().isEmpty(), patience);
+}
+
+void WindowCardTest::buttonsKeepTheirPlacesWhileTheCardChanges()
+{
+    Settings settings = Settings::inMemory();
+    CardView view(settings, nullptr);
+    view.stepBox()->addButton(u"History"_s);
+    view.resize(320, 600);
+    view.show();
+
+    LockSubject target { .locks = { { stuckKey(0) }, { stuckKey(1) } } };
+    LockCard card { .verdict = u"Unverified"_s, .subject = u"lock:export:*"_s, .evidence = { { u"Job"_s, u"x"_s } } };
+    QHash<const QWidget*, QRect> places;
+    const auto movedButtons = [&] {
+        view.showCard(card, target);
+        QCoreApplication::processEvents();
+        QStringList moved;
+        for (const QList<QAbstractButton*> all = view.findChildren<QAbstractButton*>(); const auto* button : all) {
+            if (!button->isVisible())
+                continue;
+            const QRect now(button->mapTo(&view, QPoint()), button->size());
+            const auto overlaps = [&now](const QRect& other) { return other.intersects(now); };
+            if (places.contains(button) ? places.value(button) != now : std::ranges::any_of(places, overlaps))
+                moved += button->text();
+            places.insert(button, now);
+        }
+        return moved;
+    };
+
+    card.next = { .text = u"Find out who holds the locks."_s, .action = StepAction::Diagnose };
+    card.fact(CardFact::Holder).text = u"2 holders"_s;
+    for (int length = 0; length < 60; ++length) {
+        card.fact(CardFact::Holder).note = u"alive; "_s + QString(length % 20, u'0');
+        QCOMPARE(movedButtons(), QStringList());
+    }
+
+    // Only the folds have to make way for much more text, and they stay when it is gone.
+    const auto mayMove = [](const QString& text) { return text == u"Evidence"; };
+    card.reason = u"the holders wait for each other. "_s.repeated(6);
+    card.next = { .text = u"Release one of the locks."_s, .action = StepAction::ForceRelease };
+    card.releaseCount = 1;
+    QVERIFY(std::ranges::all_of(movedButtons(), mayMove));
+    QVERIFY(view.stepBox()->offersRelease());
+    card.releaseCount = 2;
+    card.reason.clear();
+    QCOMPARE(movedButtons(), QStringList());
+    target.locks.removeFirst();
+    QCOMPARE(movedButtons(), QStringList());
+
+    // The card of another lock has no gaps.
+    view.showCard(card, { .locks = { { stuckKey(2) } } });
+    QTRY_VERIFY(buttonIn(view, u"Force-release"_s)->y() == 0
+        && buttonIn(view, u"Force-release"_s)->x() < buttonIn(view, u"History"_s)->width() + 10);
 }
 
 void WindowCardTest::aWarningIsNeverFolded()
