@@ -28,6 +28,8 @@ void showLoss(MessageStrip& strip, const WatchStatus& status)
     strip.showMessage(Tone::Danger, what, status.error ? errorNote(*status.error) : QString());
 }
 
+bool hasEnoughMasters(const WatchStatus& status) { return status.quorum == 0 || status.membersUp() >= status.quorum; }
+
 void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
 {
     QStringList missing;
@@ -39,13 +41,7 @@ void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
         if (node.error)
             reasons += errorMessage(*node.error);
     }
-    const bool isConnecting = std::all_of(status.nodes.begin(), status.nodes.end(),
-        [](const NodeStatus& node) { return !node.isMember || node.isUp() || node.link == LinkState::Connecting; });
-    if (isConnecting) {
-        strip.clear();
-        return;
-    }
-    const bool isEnough = status.quorum == 0 || status.membersUp() >= status.quorum;
+    const bool isEnough = hasEnoughMasters(status);
     const QString names = missing.join(QStringLiteral(", "));
     strip.showMessage(isEnough ? Tone::Warning : Tone::Danger,
         isEnough ? LinkMessage::tr("%1 of %2 masters are up. Cannot reach %3. Reconnecting…")
@@ -60,6 +56,12 @@ void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
         reasons.join(QLatin1Char('\n')));
 }
 
+void showGap(MessageStrip& strip, const WatchStatus& status)
+{
+    strip.showMessage(Tone::Warning,
+        LinkMessage::tr("Changes made since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
+}
+
 /// Some managed services never offer subscriptions. The status item names the change detection that replaces them.
 bool lacksOnlySubscriptions(const WatchStatus& status)
 {
@@ -68,24 +70,72 @@ bool lacksOnlySubscriptions(const WatchStatus& status)
         && troubleOf(*status.error) == Trouble::CommandMissing && status.error->command.endsWith("SUBSCRIBE");
 }
 
+/// Addresses are no part of a cause, because presentation mode hides them.
+QStringList causesOfErrors(const QList<Error>& errors)
+{
+    QStringList causes;
+    for (const Error& error : errors) {
+        QString cause = QStringLiteral("error %1 %2 %3")
+                            .arg(int(error.kind))
+                            .arg(int(troubleOf(error)))
+                            .arg(QString::fromLatin1(error.command));
+        while (causes.contains(cause)) // the same trouble on another node
+            cause += u'+';
+        causes += cause;
+    }
+    return causes;
+}
+
+/// Each attempt to reconnect may go unanswered in another way, but only a reply is news.
+QStringList causesOfLoss(const WatchStatus& status)
+{
+    const bool isAnswered = status.error && !isNoAnswer(*status.error);
+    return isAnswered ? causesOfErrors({ *status.error }) : QStringList(QStringLiteral("no reply"));
+}
+
+/// Empty while the missing masters are all still connecting.
+QStringList causesOfMissingMasters(const WatchStatus& status)
+{
+    QStringList causes;
+    for (qsizetype i = 0; i < status.nodes.size(); ++i) {
+        const NodeStatus& node = status.nodes.at(i);
+        if (node.isMember && !node.isUp() && node.link != LinkState::Connecting)
+            causes += QStringLiteral("master %1").arg(i);
+    }
+    if (!causes.isEmpty() && !hasEnoughMasters(status))
+        causes += QStringLiteral("no quorum");
+    return causes;
+}
+
 } // namespace
 
-void showLinkMessage(MessageStrip& strip, const WatchStatus& status)
+QStringList showLinkMessage(MessageStrip& strip, const WatchStatus& status, const QStringList& closedCauses)
 {
+    const auto tell = [&](const QStringList& causes, const auto& show) {
+        if (std::ranges::all_of(causes, [&](const QString& cause) { return closedCauses.contains(cause); }))
+            strip.clear();
+        else
+            show();
+        return causes;
+    };
+
     const bool isLinked = status.link == LinkState::Ready;
     if (status.link == LinkState::Lost)
-        showLoss(strip, status);
-    else if (isLinked && status.memberCount() > 1 && status.membersUp() < status.memberCount())
-        showMissingMasters(strip, status);
-    else if (isLinked && status.gapOpen)
-        strip.showMessage(Tone::Warning,
-            LinkMessage::tr("Changes made since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
-    else if (!status.troubles.isEmpty())
-        strip.showTroubles(status.error ? status.troubles + QList { *status.error } : status.troubles);
-    else if (status.error && !lacksOnlySubscriptions(status))
-        strip.showError(*status.error);
-    else
-        strip.clear();
+        return tell(causesOfLoss(status), [&] { showLoss(strip, status); });
+    if (isLinked && status.memberCount() > 1 && status.membersUp() < status.memberCount())
+        return tell(causesOfMissingMasters(status), [&] { showMissingMasters(strip, status); });
+    if (isLinked && status.gapOpen)
+        return tell({ QStringLiteral("gap") }, [&] { showGap(strip, status); });
+
+    if (!status.troubles.isEmpty()) {
+        const QList<Error> troubles = status.error ? status.troubles + QList { *status.error } : status.troubles;
+        return tell(causesOfErrors(troubles), [&] { strip.showTroubles(troubles); });
+    }
+    if (const std::optional<Error>& error = status.error; error && !lacksOnlySubscriptions(status))
+        return tell(causesOfErrors({ *error }), [&strip, shown = *error] { strip.showError(shown); });
+
+    strip.clear();
+    return {};
 }
 
 } // namespace lockscope

@@ -8,7 +8,8 @@ namespace lockscope {
 class MessageStrip;
 
 /// Says in the strip what is wrong with the connection: lost, masters missing, a gap, trouble that the server tells of;
-/// clears it where nothing is.
-void showLinkMessage(MessageStrip& strip, const WatchStatus& status);
+/// clears it where nothing is. Returns the causes of that message, which do not change with its counts, times or
+/// wording. The strip stays clear if `closedCauses` has them all.
+QStringList showLinkMessage(MessageStrip& strip, const WatchStatus& status, const QStringList& closedCauses);
 
 } // namespace lockscope

@@ -85,12 +85,17 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     m_sentence->setObjectName(QStringLiteral("clientSentence"));
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     flushLayout<QVBoxLayout>(m_sentenceBox)->addWidget(m_sentence);
-    m_footer = addParts(new QVBoxLayout, { m_sentenceBox, { m_actions, 0, Qt::AlignLeading } });
-    m_footer->setSpacing(controlSpacing);
-    m_footer->setContentsMargins(widePaneMargin, 0, widePaneMargin, 0);
+    m_footer = addParts(new QVBoxLayout, { m_sentenceBox });
+    m_footer->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
+
+    // The button is above every text that changes.
+    auto* header
+        = addParts(new QHBoxLayout, { m_card->verdictBadge(), m_period->stateBadge(), boxStretch(1), m_actions });
+    header->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
+    header->addStrut(controlHeightFor(fontMetrics()));
     // The stretch takes the spare height only while the card of the hold is hidden.
-    addParts(paddedLayout<QVBoxLayout>(this, { 1, 0, 0, controlSpacing }, controlSpacing),
-        { { m_card, 1000 }, m_period, m_footer, boxStretch(1) });
+    addParts(paddedLayout<QVBoxLayout>(this, { 1, 0, 0, controlSpacing }, 0),
+        { header, { m_card, 1000 }, m_period, m_footer, boxStretch(1) });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -119,6 +124,7 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     ++m_generation;
     m_isSearching = false;
     m_wasSearched = false;
+    m_isDeselected = false;
     m_nextSearch.stop();
 
     m_target = lock;
@@ -128,6 +134,13 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     setTarget(hold);
     refresh();
     follow();
+}
+
+void CurrentHold::deselect()
+{
+    m_isDeselected = true;
+    setTarget(m_target ? m_target->hold : SharedLock());
+    refresh();
 }
 
 void CurrentHold::setPeriod(
@@ -164,6 +177,7 @@ void CurrentHold::setPeriod(
 void CurrentHold::setTarget(const SharedLock& hold)
 {
     LockSubject subject;
+    subject.mostReleased = m_isDeselected ? 0 : -1;
     if (m_target) {
         m_target->hold = hold;
         subject.locks = { *m_target };
@@ -224,7 +238,9 @@ void CurrentHold::refresh()
         && row->surelyHeldFor(m_session.clock().now()).count() > longestBusyHoldMs;
     const bool showsPeriod = m_isSelected || (hasHold ? m_isBusy && !isOverdue : m_isDense || !m_sentence->isHidden());
     m_card->setVisible(!showsPeriod);
+    m_card->verdictBadge()->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
+    m_period->stateBadge()->setVisible(showsPeriod);
     const bool isReleaseInCard = !showsPeriod && m_card->stepBox()->offersRelease();
     m_actions->setVisible(hasHold && !isReleaseInCard);
     // The card takes all spare height, so below it the sentence would be far from the facts.
@@ -271,6 +287,8 @@ QString CurrentHold::warningText(const SharedLock& shown) const
         return {};
     if (!shown->id.isValid())
         return tr("This lock is not watched, so these values are not updated.");
+    if (m_isDeselected)
+        return tr("You have released this lock. To release it again, select it in the list.");
 
     // The holders of a shared lock come and go without a handover.
     const bool isHandedOver = m_target && holderCountOf(*shown) <= 1 && isAnotherHold(*m_target, *shown, m_wasSearched);

@@ -36,6 +36,7 @@ public:
     /// first one that is shown becomes the target.
     void setLock(const std::optional<LockSubject::Lock>& lock);
     [[nodiscard]] const std::optional<LockSubject::Lock>& lock() const { return m_target; } ///< also while hidden
+    void deselect(); ///< after a release: neither a button nor a key releases the lock until the next setLock()
     /// A card of the period replaces that of the hold while the lock is busy or a period is selected. It also appears
     /// where there is no current hold to describe: for a group, and in the past. `title` is plain text.
     void setPeriod(
@@ -71,6 +72,7 @@ private:
     std::optional<LockSubject::Lock> m_target;
     LockId m_listed; // the row of the lock; invalid if none was found
     quint64 m_generation = 0; // counts setLock(), so that a late result for the previous lock is dropped
+    bool m_isDeselected = false;
     bool m_isBusy = false;
     bool m_isSelected = false;
     bool m_isDense = false;

@@ -30,9 +30,11 @@ PeriodCard::PeriodCard(QWidget* parent)
 
     auto* heading = addParts(new QVBoxLayout, { m_title, m_period });
     heading->setSpacing(2);
-    addParts(paddedLayout<QVBoxLayout>(this, { widePaneMargin, paneMargin, widePaneMargin, 4 }, 8),
+    addParts(paddedLayout<QVBoxLayout>(this, { paneMargin, controlSpacing, paneMargin, 4 }, 8),
         { m_state, heading, m_facts });
 }
+
+QWidget* PeriodCard::stateBadge() const { return m_state; }
 
 void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse)
 {

@@ -18,6 +18,8 @@ public:
     /// `title` is plain text. A picture without a chart clears the figures. `isInUse`: holds continue at present.
     /// `traced` is null without a trace in the period.
     void showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse);
+    /// The badge above the card. A caller may move it into a header that lives as long as the card.
+    [[nodiscard]] QWidget* stateBadge() const;
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -13,8 +13,6 @@ MessageStrip* makeAnnouncementStrip(QWidget* parent)
 {
     auto* strip = new MessageStrip(parent);
     strip->setObjectName(QStringLiteral("announcements"));
-    strip->setClosable(true);
-    QObject::connect(strip, &MessageStrip::closed, strip, &MessageStrip::clear);
     return strip;
 }
 

@@ -9,7 +9,7 @@ namespace lockscope {
 
 class MessageStrip;
 
-/// A closable strip for showAnnouncements(), owned by `parent`. Presentation mode clears it.
+/// A strip for showAnnouncements(), owned by `parent`. Presentation mode clears it.
 [[nodiscard]] MessageStrip* makeAnnouncementStrip(QWidget* parent);
 /// Shows the latest action of another operator, with the few before it while the strip stays open. GUI thread.
 void showAnnouncements(MessageStrip& strip, const QList<Announcement>& announcements);

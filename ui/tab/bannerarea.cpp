@@ -91,8 +91,10 @@ void BannerArea::add(QWidget* banner, Kind kind)
     m_column->addWidget(holder);
     m_all.append({ banner, kind });
     banner->installEventFilter(this);
-    for (const QList<MessageStrip*> strips = holder->findChildren<MessageStrip*>(); MessageStrip * strip : strips)
+    for (const QList<MessageStrip*> strips = holder->findChildren<MessageStrip*>(); MessageStrip * strip : strips) {
         strip->setFloating();
+        strip->setClosable(kind != Kind::Question);
+    }
 
     const auto* strip = qobject_cast<MessageStrip*>(banner);
     if (strip && kind == Kind::Listed)

@@ -31,7 +31,7 @@ public:
     /// Floats over the area of `page`, a layout of `parent`.
     BannerArea(const QLayout& page, QWidget* parent);
 
-    void add(QWidget* banner, Kind kind); ///< takes ownership
+    void add(QWidget* banner, Kind kind); ///< takes ownership; every kind but a question gets a close button
     [[nodiscard]] QList<MessageStrip*> listed() const; ///< the Listed banners that have a message
     void reveal(const MessageStrip* banner);
 

@@ -44,7 +44,8 @@ ConnectionControl::ConnectionControl(
     , m_question(new NotificationQuestion(context.session, context.window))
     , m_passwordForm(new PasswordForm(context.window))
 {
-    m_rights->setClosable(true);
+    m_trouble->setObjectName(QStringLiteral("connectionMessage"));
+    connect(m_trouble, &MessageStrip::closed, this, [this] { m_closedCauses = m_causes; });
     m_rights->setObjectName(QStringLiteral("missingRights"));
     connect(m_rights->addButton(tr("Show effects…")), &QPushButton::clicked, this,
         [this] { m_context.pages.open(ActionId::ShowServer); });
@@ -155,7 +156,10 @@ void ConnectionControl::showTrouble()
     if (showsForm)
         m_trouble->clear();
     else
-        showLinkMessage(*m_trouble, m_context.session.status());
+        m_causes = showLinkMessage(*m_trouble, m_context.session.status(), m_closedCauses);
+    // A cause that has ended is news when it returns.
+    m_closedCauses.removeIf([this](const QString& cause) { return !m_causes.contains(cause); });
+
     if (showsForm != m_passwordForm->isHidden())
         return;
 

@@ -59,6 +59,8 @@ private:
     WindowFrame* m_windowFrame;
     FramedWindows* m_framedWindows;
     MessageStrip* m_trouble; // goes when it is over
+    QStringList m_causes; // of m_trouble, even while it is closed
+    QStringList m_closedCauses;
     MessageStrip* m_rights; // what the server does not allow
     NotificationQuestion* m_question;
     PasswordForm* m_passwordForm;

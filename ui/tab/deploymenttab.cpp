@@ -240,7 +240,6 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
 
 void DeploymentTab::buildCentre()
 {
-    m_notice->setClosable(true);
     m_notice->setKeepsWarnings();
     m_linkQuestion->hide();
     // Outside the pages, because they concern the whole deployment.
@@ -251,7 +250,6 @@ void DeploymentTab::buildCentre()
     m_connection->addBanners(*banners);
     banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
     m_families->setObjectName(QStringLiteral("familyFaults"));
-    m_families->setClosable(true);
     banners->add(m_families, BannerArea::Kind::Listed);
     m_monitor->listHintsOf(*banners);
     m_announcements = makeAnnouncementStrip(this);

@@ -153,7 +153,7 @@ private:
     Session* m_session;
     ActionRegistry* m_registry;
     PageList* m_pages;
-    MessageStrip* m_notice; // results and answers; stays until closed
+    MessageStrip* m_notice; // results and answers
     HeldLocks* m_heldLocks;
 
     // Each joins one thing that the window shows to the operator's actions.

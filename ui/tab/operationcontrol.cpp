@@ -14,6 +14,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/selectedholds.h"
 #include "operations/acquiredialog.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
@@ -21,10 +22,12 @@
 #include "operations/heldlocks.h"
 #include "operations/releasetext.h"
 #include "recording/recordedlock.h"
+#include "story/currenthold.h"
 #include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
 #include "tab/pagesubject.h"
 #include "tab/releasemessage.h"
+#include "tab/successwatch.h"
 #include "tab/tablecontrol.h"
 
 #include <QApplication>
@@ -36,6 +39,46 @@ namespace {
 
 constexpr int longestActionKey = 80;
 
+using ReleasedNames = QSet<SuccessWatch::Name>;
+
+/// A collapsed group stands for the locks that it had when it was selected, which its row no longer tells.
+bool mayStandForReleased(const LockTableModel& model, int row, const ReleasedNames& names)
+{
+    if (const LockRecord* lock = model.recordAt(row))
+        return names.contains({ lock->database, lock->key });
+    if (const ExtraRow* extra = model.rows().extraAt(row))
+        return names.contains({ extra->match.database, extra->match.key });
+
+    const ListSection* section = model.rows().groupAt(row);
+    return section && !section->isExpanded;
+}
+
+void deselectLocks(const TableControl& table, const ReleasedNames& names)
+{
+    const LockTableModel& model = *table.model();
+    LockTableView& view = *table.view();
+    const int current = view.currentIndex().row();
+
+    // In one step, because each change of the selection reads all its rows.
+    QItemSelection others;
+    for (const QList<int> rows = view.selectedHolds().rows(); const int row : rows) {
+        if (row == current || !mayStandForReleased(model, row, names))
+            continue;
+        const bool continuesRange = !others.isEmpty() && others.constLast().bottom() == row - 1;
+        const int top = continuesRange ? others.takeLast().top() : row;
+        others.select(model.index(top, 0), model.index(row, lockColumnCount - 1));
+    }
+    view.selectionModel()->select(others, QItemSelectionModel::Deselect);
+    // Commits the change, which the next Shift+click would otherwise undo.
+    view.selectionModel()->select(QItemSelection(), QItemSelectionModel::Select);
+    if (current >= 0 && mayStandForReleased(model, current, names))
+        view.deselectRow(current);
+
+    if (const SharedLock ended = view.selectedHolds().rowless();
+        ended && names.contains({ ended->database, ended->key }))
+        view.selectedHolds().setRowless({});
+}
+
 } // namespace
 
 OperationControl::OperationControl(const WindowContext& context, const PageSubject& subject, HeldLocks& held,
@@ -45,10 +88,13 @@ OperationControl::OperationControl(const WindowContext& context, const PageSubje
     , m_held(held)
     , m_table(table)
     , m_subject(subject)
+    , m_details(details)
     , m_forceRelease(new ForceReleaseController(context.session, context.window))
     , m_ownLocks(new OwnLockControl(context, held, table, details))
     , m_undo(new MessageStrip(context.window))
+    , m_success(new SuccessWatch(context.session, context.notice))
 {
+    connect(&context.notice, &MessageStrip::messageShown, this, [this] { m_success->watch({}); });
     context.pages.addWindow(ActionId::Acquire, [this] { return makeAcquireDialog(); });
     wireReleases();
     wireUndo();
@@ -128,17 +174,35 @@ void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsiz
         QTimer::singleShot(1, this, [this, results, first] { noteForced(results, first + slice); });
 }
 
-/// One release breaks a deadlock. Its other locks must not be the target of the next key press.
-void OperationControl::deselectAlternatives(const QList<ForceReleaseResult>& results)
+/// Neither the next holder nor the other locks of a broken deadlock must be the target of the next key press.
+void OperationControl::deselectReleased(const QList<ForceReleaseResult>& results)
 {
-    if (results.size() != 1 || results.constFirst().outcome != ReleaseOutcome::Released)
+    ReleasedNames names;
+    for (const ForceReleaseResult& result : results) {
+        if (result.outcome == ReleaseOutcome::Released)
+            names.insert({ result.target.place.database, result.target.key });
+    }
+    if (names.isEmpty())
         return;
 
-    for (const QList<LockRecord> locks = std::exchange(m_alternatives, {}); const LockRecord& lock : locks) {
-        const int row = m_table.model()->rowOf(lock.id);
-        if (row >= 0 && lock.key != results.constFirst().target.key)
-            m_table.view()->deselectRow(row);
-    }
+    // A lock without a row is selected for as long as the details show it.
+    if (const std::optional<LockRecord>& shown = m_details.lock();
+        shown && !shown->id.isValid() && names.contains({ shown->database, shown->key }))
+        m_details.showNothing();
+
+    auto* page = m_context.window->findChild<CurrentHold*>();
+    if (const auto lock = page ? page->lock() : std::nullopt; lock && names.contains({ lock->database, lock->key }))
+        page->deselect();
+
+    for (const QList<LockRecord> locks = std::exchange(m_alternatives, {}); const LockRecord& lock : locks)
+        names.insert({ lock.database, lock.key });
+    deselectLocks(m_table, names);
+}
+
+void OperationControl::showSuccess(const QString& text, qint32 database, const QByteArray& key)
+{
+    m_context.notice.showMessage(Tone::Positive, text.arg(displayText(key, longestActionKey)));
+    m_success->watch({ { database, key } });
 }
 
 void OperationControl::wireUndo()
@@ -152,8 +216,8 @@ void OperationControl::wireUndo()
     connect(m_forceRelease, &ForceReleaseController::finished, this,
         [this, offer](const QList<ForceReleaseResult>& results, quint64 selection) {
             noteForced(results, 0);
-            deselectAlternatives(results);
-            m_message->startRelease();
+            deselectReleased(results);
+            m_message->startRelease(results);
             offer->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())
                 audit->reload();
@@ -191,15 +255,13 @@ void OperationControl::openRestore(qint64 auditId)
         auto* dialog = new RestoreDialog(m_context.session, entries->constFirst(), m_context.window);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         connect(&m_context.session, &Session::deploymentChanged, dialog, &QDialog::reject);
-        connect(
-            dialog->message(), &MessageStrip::messageShown, dialog, [this, dialog, key = entries->constFirst().key] {
-                if (dialog->message()->tone() != Tone::Positive)
-                    return;
-                dialog->accept();
-                if (m_undo->isHidden())
-                    m_context.notice.showMessage(
-                        Tone::Positive, tr("Restored %1.").arg(displayText(key, longestActionKey)));
-            });
+        connect(dialog->message(), &MessageStrip::messageShown, dialog, [this, dialog, entry = entries->constFirst()] {
+            if (dialog->message()->tone() != Tone::Positive)
+                return;
+            dialog->accept();
+            if (m_undo->isHidden())
+                showSuccess(tr("Restored %1."), entry.database, entry.key);
+        });
         dialog->open();
     });
 }
@@ -248,8 +310,7 @@ QWidget* OperationControl::makeAcquireDialog()
 
         // With a caution, the dialog stays open and says so.
         if (const HeldLock* held = m_held.find(id); held && held->grant.caution.isEmpty())
-            m_context.notice.showMessage(
-                Tone::Positive, tr("Acquired %1.").arg(displayText(held->grant.key, longestActionKey)));
+            showSuccess(tr("Acquired %1."), held->grant.place.database, held->grant.key);
     });
     return dialog;
 }

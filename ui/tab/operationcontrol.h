@@ -13,6 +13,7 @@ class LockDetailsPanel;
 class OwnLockControl;
 class PageSubject;
 class ReleaseMessage;
+class SuccessWatch;
 class TableControl;
 class UndoOffer;
 
@@ -43,16 +44,19 @@ private:
     void undo(UndoOffer& offer);
     void openRestore(qint64 auditId);
     void noteForced(const QList<ForceReleaseResult>& results, qsizetype first);
-    void deselectAlternatives(const QList<ForceReleaseResult>& results);
+    void deselectReleased(const QList<ForceReleaseResult>& results);
+    void showSuccess(const QString& text, qint32 database, const QByteArray& key); ///< `text` has %1 for the key
     [[nodiscard]] QWidget* makeAcquireDialog();
 
     const WindowContext m_context;
     HeldLocks& m_held;
     const TableControl& m_table;
     const PageSubject& m_subject;
+    LockDetailsPanel& m_details;
     ForceReleaseController* m_forceRelease;
     OwnLockControl* m_ownLocks;
     MessageStrip* m_undo;
+    SuccessWatch* m_success; ///< of the tab's notice
     ReleaseMessage* m_message = nullptr;
     QList<LockRecord> m_alternatives; ///< the selected locks, if the current release takes only one of them
     QMetaObject::Connection m_afterArming;

@@ -29,7 +29,6 @@ PresentationSwitch::PresentationSwitch(const WindowContext& context, BannerArea&
     , m_resting(new QActionGroup(this))
     , m_notice(new MessageStrip(context.window))
 {
-    m_notice->setClosable(true);
     banners.add(m_notice, BannerArea::Kind::Hint);
     const TraceFlow* flow = &context.session.trace().flow();
     connect(flow, &TraceFlow::changed, this, [this, flow] {

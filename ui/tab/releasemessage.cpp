@@ -14,6 +14,7 @@
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 #include "problemlines/releaseoutcome.h"
+#include "tab/successwatch.h"
 
 #include <QDateTime>
 #include <QPushButton>
@@ -45,11 +46,11 @@ ReleaseMessage::ReleaseMessage(
     , m_warnings(warnings)
     , m_offer(offer)
     , m_session(session)
+    , m_success(new SuccessWatch(session, strip))
     , m_report(strip.addButton(tr("Report")))
     , m_restore(strip.addButton(tr("&Restore…")))
 {
     strip.setObjectName(QStringLiteral("undoOffer"));
-    strip.setClosable(true);
     m_report->setFlat(true);
     m_report->hide();
 
@@ -59,6 +60,7 @@ ReleaseMessage::ReleaseMessage(
         m_isClosed = true;
         offer.withdraw();
     });
+    connect(&strip, &MessageStrip::expired, this, [this] { m_isClosed = true; });
 
     connect(&offer, &UndoOffer::changed, this, &ReleaseMessage::refresh);
     connect(&session.trace().nextHolders(), &NextHolders::changed, this, &ReleaseMessage::refresh);
@@ -69,7 +71,7 @@ ReleaseMessage::ReleaseMessage(
     });
 }
 
-void ReleaseMessage::startRelease()
+void ReleaseMessage::startRelease(const QList<ForceReleaseResult>& results)
 {
     const std::optional<ForceReleaseResult> earlier = std::exchange(m_followed, {});
     if (earlier && m_strip.isAlarming() && !Presentation::isOn())
@@ -78,7 +80,19 @@ void ReleaseMessage::startRelease()
     m_releasedAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     m_isSeenByWatch = false;
     m_isRestored = false;
-    m_isClosed = false;
+    if (!restorableLocks(results).isEmpty())
+        m_offeredAtMs = m_releasedAtMs;
+
+    // An action that has changed nothing does not bring back the message about the previous one.
+    QList<SuccessWatch::Name> changed;
+    for (const ForceReleaseResult& result : results) {
+        if (result.outcome == ReleaseOutcome::Released || result.outcome == ReleaseOutcome::Done)
+            changed.append({ result.target.place.database, result.target.key });
+    }
+    if (!changed.isEmpty()) {
+        m_isClosed = false;
+        m_success->watch(changed);
+    }
     refresh();
 }
 
@@ -142,9 +156,10 @@ void ReleaseMessage::refresh()
 
     const QString key = displayText(m_followed->target.key, longestReleasedKey);
     if (m_isRestored && m_followed->outcome == ReleaseOutcome::Released)
-        showChangedMessage(m_strip, Tone::Positive, tr("Restored %1.").arg(key));
-    else
-        showResult(m_strip, *m_followed);
+        return showChangedMessage(m_strip, Tone::Positive, tr("Restored %1.").arg(key));
+
+    showResult(m_strip, *m_followed);
+    m_strip.setTime(m_releasedAtMs);
 }
 
 void ReleaseMessage::showResult(MessageStrip& strip, const ForceReleaseResult& result) const
@@ -167,7 +182,7 @@ void ReleaseMessage::showResult(MessageStrip& strip, const ForceReleaseResult& r
 void ReleaseMessage::showOffer()
 {
     const QList<RestorableLock>& locks = m_offer.locks();
-    if (locks.isEmpty())
+    if (locks.isEmpty() || (m_isClosed && m_offer.restoredCount() == 0))
         return m_strip.clear();
 
     const QString what = locks.size() == 1 ? displayText(locks.constFirst().key, longestReleasedKey)
@@ -182,6 +197,8 @@ void ReleaseMessage::showOffer()
         showChangedMessage(m_strip, Tone::Positive, tr("Force-released: %1.").arg(what),
             tr("You can restore a lock as long as it has not been acquired again and its TTL has not elapsed."));
     }
+    if (m_offeredAtMs != 0)
+        m_strip.setTime(m_offeredAtMs);
 }
 
 } // namespace lockscope

@@ -15,10 +15,11 @@ namespace lockscope {
 struct LockEvent;
 class MessageStrip;
 class Session;
+class SuccessWatch;
 class UndoOffer;
 
 /// The message after a force-release. It offers Restore while that is possible. If the dialog has closed by itself, the
-/// message also follows the lock, and offers the report. GUI thread.
+/// message also follows the lock, and offers the report. Only closing it withdraws the offer. GUI thread.
 class ReleaseMessage final : public QObject {
     Q_OBJECT
 public:
@@ -26,7 +27,8 @@ public:
     ReleaseMessage(
         MessageStrip& strip, MessageStrip& warnings, UndoOffer& offer, const Session& session, QObject* parent);
 
-    void startRelease(); ///< another action has a result, so the message stops following its lock
+    /// Another action has these results, so the message stops following its lock.
+    void startRelease(const QList<ForceReleaseResult>& results);
     void follow(const ForceReleaseResult& result);
     void update(const ForceReleaseResult& result); ///< of a lock that is followed, or was
     void noteEvents(const std::vector<LockEvent>& events); ///< of the watch, which outlasts the search for a holder
@@ -44,13 +46,15 @@ private:
     MessageStrip& m_warnings;
     const UndoOffer& m_offer;
     const Session& m_session;
+    SuccessWatch* m_success;
     QPushButton* m_report;
     QPushButton* m_restore;
     std::optional<ForceReleaseResult> m_followed;
     qint64 m_releasedAtMs = 0; // wall clock
+    qint64 m_offeredAtMs = 0; // of the latest action that could be undone
     bool m_isSeenByWatch = false; // the next holder of the followed lock
     bool m_isRestored = false; // the followed lock
-    bool m_isClosed = false; // by the user, so only a new warning shows the message again
+    bool m_isClosed = false; // by the user or by itself, so only a new warning shows the message again
 };
 
 } // namespace lockscope

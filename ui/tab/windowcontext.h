@@ -19,7 +19,7 @@ struct WindowContext {
     const ActionRegistry& registry;
     PageList& pages;
     Settings& settings;
-    MessageStrip& notice; ///< results and answers; stays until it is closed
+    MessageStrip& notice; ///< results and answers; only a success leaves by itself
     QString auditFile; ///< empty: the standard place
 };
 

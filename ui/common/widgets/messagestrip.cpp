@@ -3,12 +3,14 @@
 
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "common/selectedperiod.h"
 #include "common/style/icons.h"
 #include "common/widgets/asidelayout.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/screenroom.h"
 
+#include <QDateTime>
 #include <QEvent>
 #include <QLabel>
 #include <QPainter>
@@ -17,12 +19,15 @@
 #include <QTimer>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
 constexpr int messageIconSize = 16;
 constexpr int narrowStrip = 200;
+constexpr std::chrono::seconds successLifetime { 15 };
 
 } // namespace
 
@@ -65,8 +70,15 @@ MessageStrip::MessageStrip(QWidget* parent)
     , m_text(textLabel({}, this))
     , m_detail(textLabel({}, this))
     , m_buttons(new QHBoxLayout)
+    , m_time(mutedLabel({}, this))
     , m_close(new QToolButton(this))
+    , m_lifetime(new QTimer(this))
 {
+    m_time->setObjectName(QStringLiteral("messageTime"));
+    m_time->hide();
+    m_lifetime->setInterval(successLifetime);
+    connect(m_lifetime, &QTimer::timeout, this, &MessageStrip::expireUnlessNeeded);
+
     m_close->setIcon(themedIcon(QStringLiteral("close")));
     m_close->setAutoRaise(true);
     m_close->setToolTip(tr("Close this message"));
@@ -78,7 +90,7 @@ MessageStrip::MessageStrip(QWidget* parent)
     });
 
     m_texts->setSpacing(2);
-    addParts(m_texts, { m_text, m_detail });
+    addParts(m_texts, { addParts(new QHBoxLayout, { { m_text, 1 }, { m_time, 0, Qt::AlignTop } }), m_detail });
     addParts(paddedLayout<QHBoxLayout>(this, { 12, 8, 10, 8 }, 10),
         { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(m_texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
@@ -94,7 +106,14 @@ void MessageStrip::showMessage(Tone tone, const QString& text, const QString& de
         m_ownDetail = detail;
     }
 
-    const QString shownDetail = joinsWarning ? QString(m_ownDetail + u'\n' + text).trimmed() : detail;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    setTime(nowMs);
+    m_time->setVisible(m_tone == Tone::Positive && !m_close->isHidden());
+    if (isVisible())
+        m_lifetime->start();
+
+    const QString shownDetail
+        = joinsWarning ? QString(m_ownDetail + u'\n' + wallSecondText(nowMs) + u' ' + text).trimmed() : detail;
     m_detail->setText(shownDetail);
     m_detail->setVisible(!shownDetail.isEmpty());
     setAccessibleName(shownDetail.isEmpty() ? m_text->text() : QString(m_text->text() + u' ' + shownDetail));
@@ -148,6 +167,8 @@ QPushButton* MessageStrip::addButton(const QString& text)
 
 void MessageStrip::setClosable(bool closable) { m_close->setVisible(closable); }
 
+void MessageStrip::setTime(qint64 wallMs) { m_time->setText(wallSecondText(wallMs)); }
+
 void MessageStrip::addHeading(QWidget* heading) { m_texts->insertWidget(0, heading); }
 
 void MessageStrip::setFloating()
@@ -156,6 +177,28 @@ void MessageStrip::setFloating()
     layout()->setAlignment(m_icon, Qt::AlignVCenter);
     layout()->setAlignment(m_close, Qt::AlignVCenter);
 }
+
+void MessageStrip::setLifetime(std::chrono::milliseconds lifetime) { m_lifetime->setInterval(lifetime); }
+
+void MessageStrip::expire()
+{
+    if (isHidden() || m_tone != Tone::Positive)
+        return;
+
+    clear();
+    Q_EMIT expired();
+}
+
+void MessageStrip::expireUnlessNeeded()
+{
+    const auto isOffer = [](const QPushButton* button) { return !button->isHidden() && !button->isFlat(); };
+    if (m_isFloating && !underMouse() && std::ranges::none_of(findChildren<QPushButton*>(), isOffer))
+        expire();
+}
+
+void MessageStrip::showEvent(QShowEvent* /*event*/) { m_lifetime->start(); }
+
+void MessageStrip::hideEvent(QHideEvent* /*event*/) { m_lifetime->stop(); }
 
 QSize MessageStrip::sizeHint() const
 {

@@ -6,9 +6,12 @@
 
 #include <QFrame>
 
+#include <chrono>
+
 class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QTimer;
 class QToolButton;
 class QVBoxLayout;
 
@@ -33,10 +36,15 @@ public:
 
     /// A button at the end; owned by the strip.
     QPushButton* addButton(const QString& text);
-    void setClosable(bool closable);
+    void setClosable(bool closable); ///< a closable strip also shows the time of a success
+    void setTime(qint64 wallMs); ///< of a success that happened before the latest showMessage()
     void addHeading(QWidget* heading); ///< above the text; takes ownership
-    /// For a strip on a card of its own: it has no background, and its text is bold above a detail.
+    /// For a strip on a card of its own: it has no background, and its text is bold above a detail. No page moves
+    /// when it leaves, so a success expires once it has been visible for its lifetime. It stays under the pointer, and
+    /// while it has a button that is not flat.
     void setFloating();
+    void setLifetime(std::chrono::milliseconds lifetime);
+    void expire(); ///< clears a success, and leaves any other message
     /// A success then does not replace a warning that the user has not closed, but becomes its last line.
     void setKeepsWarnings() { m_keepsWarnings = true; }
     [[nodiscard]] bool isAlarming() const { return !isHidden() && (m_tone == Tone::Warning || m_tone == Tone::Danger); }
@@ -45,12 +53,16 @@ public:
 Q_SIGNALS:
     void messageShown(); ///< after each showMessage()
     void closed(); ///< by the operator
+    void expired();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void changeEvent(QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
+    void expireUnlessNeeded();
     void updateIcon();
 
     Tone m_tone = Tone::Info;
@@ -62,7 +74,9 @@ private:
     QLabel* m_text = nullptr;
     QLabel* m_detail = nullptr;
     QHBoxLayout* m_buttons = nullptr;
+    QLabel* m_time = nullptr;
     QToolButton* m_close = nullptr;
+    QTimer* m_lifetime = nullptr; // runs while the strip is visible
 };
 
 /// Lets the dialog of `widget` grow soon to what it now shows, if it has no pages. Texts that wrap claim no height of
