@@ -473,6 +473,8 @@ void ForceReleaseDialog::refreshWarning()
         m_anyWarning->showMessage(Tone::Danger,
             tr("The token is not checked. If another client acquires the lock just before the release, that client's "
                "lock is released instead."));
+    else if (m_release.differs() && ReleaseHeading::statesHolderChange(review()))
+        m_anyWarning->showMessage(Tone::Warning, tr("Nothing was sent."));
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
             m_tally.locks > 0 ? tr("Review the change and confirm again.") : QString());
@@ -499,6 +501,7 @@ void ForceReleaseDialog::refreshCard()
     m_card->setVisible(!m_list || m_list->currentLock());
     m_card->setReadValidity(validity());
     m_card->setFactSources(m_trace);
+    m_card->setChangeInHeading(ReleaseHeading::statesHolderChange(review()));
     m_card->setAct(review().act().act);
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
@@ -515,6 +518,8 @@ QString ForceReleaseDialog::missing() const
         return m_list ? tr("Reading the locks: %L1 left").arg(m_tally.pending) : tr("Waiting for the server's reply");
     if (review().lacksConnection() && review().obstacle(LockAct::KillConnection).isEmpty())
         return tr("Select the connection to close");
+    if (ReleaseHeading::statesHolderChange(review()))
+        return {};
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
         return tr("The holder has changed. Select the new holder, or cancel.");

@@ -7,6 +7,7 @@
 #include "common/widgets/messagestrip.h"
 #include "locks/status/coverage.h"
 #include "operations/release/acttext.h"
+#include "operations/release/releasecandidate.h"
 #include "operations/releasetext.h"
 
 #include <QLabel>
@@ -23,6 +24,11 @@ QString releaseQuestionText(const ReleaseReview& review)
 {
     const QString locks = review.count() == 1 ? displayText(review.at(0).seen.key, longestHeadingKey)
                                               : ReleaseHeading::tr("%Ln locks", nullptr, int(review.count()));
+    if (ReleaseHeading::statesHolderChange(review)) {
+        return isWithoutHold(review.at(0).seen) ? ReleaseHeading::tr("The holder of %1 is not selected").arg(locks)
+                                                : ReleaseHeading::tr("The holder of %1 has changed").arg(locks);
+    }
+
     const bool asks = review.act().act == LockAct::Release && !review.finished();
     return asks ? ReleaseHeading::tr("Force-release %1?").arg(locks) : locks;
 }
@@ -37,8 +43,10 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, b
         if (isChecked && (lock.impact || i == tally.riskiest))
             holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
     }
+    if (ReleaseHeading::statesHolderChange(review) && review.at(0).found.hasToken)
+        return ReleaseHeading::tr("Select the new holder, or cancel.");
     if (holds.empty())
-        return QStringLiteral(" ");
+        return review.count() == 1 && review.allLooked() ? QString() : QStringLiteral(" ");
 
     const bool isBatch = review.count() > 1;
     const bool setsTtl = review.act().act == LockAct::AddTtl || review.act().act == LockAct::Shorten;
@@ -116,6 +124,12 @@ bool ReleaseHeading::showsWholeKey(const ReleaseReview& review)
     return displayText(key, longestHeadingKey) == displayText(key);
 }
 
+bool ReleaseHeading::statesHolderChange(const ReleaseReview& review)
+{
+    return review.count() == 1 && !review.finished() && review.at(0).look == ReleaseCandidate::Look::HolderChanged
+        && review.forecast(0).outcome == ReleaseOutcome::HolderChanged;
+}
+
 void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview& review)
 {
     auto* strip = new MessageStrip(this);
@@ -139,14 +153,14 @@ void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& ta
 {
     const bool isOpen = !review.finished();
     m_question->setText(releaseQuestionText(review));
-    m_advice->setVisible(isOpen);
     m_exits->setVisible(isOpen && m_exits->layout()->count() > 0);
     m_holders->setVisible(isOpen && review.count() > 1);
     if (!isOpen)
-        return;
+        return m_advice->hide();
 
     refreshWarning(review, tally);
     m_advice->setText(adviceOfReview(review, tally, m_warning->tone() != Tone::Info));
+    m_advice->setHidden(m_advice->text().isEmpty());
     if (review.count() > 1)
         m_holders->setText(batchSummaryText(review, tally));
 }

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] MessageStrip* strip() const { return m_warning; }
     [[nodiscard]] QString title(const ReleaseReview& review) const; ///< of the dialog
     [[nodiscard]] static bool showsWholeKey(const ReleaseReview& review); ///< of a review of one lock
+    /// Whether the headline says that the only lock has another holder, which nothing else then repeats.
+    [[nodiscard]] static bool statesHolderChange(const ReleaseReview& review);
     /// Says which matching locks the selection may have missed.
     void addOmissions(const Coverage& coverage, const ReleaseReview& review);
     void refresh(const ReleaseReview& review, const ReleaseTally& tally);

@@ -147,6 +147,7 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_waiters(textLabel({}, this))
     , m_held(textLabel({}, this))
     , m_remaining(textLabel({}, this))
+    , m_newHolder(textLabel({}, this))
     , m_adopt(new QPushButton(tr("Select the new holder"), this))
     , m_lookAgain(new QPushButton(tr("Check now"), this))
     , m_difference(textLabel({}, this))
@@ -186,6 +187,7 @@ void TargetCard::build()
     m_form->addRow(cardFactLabel(CardFact::Waiters), m_waiters);
     m_form->addRow(cardFactLabel(CardFact::HeldFor), m_held);
     m_form->addRow(cardFactLabel(CardFact::Ttl), m_remaining);
+    m_form->addRow(tr("New holder"), m_newHolder);
     for (int row = 0; row < m_form->rowCount(); ++row)
         m_form->itemAt(row, QFormLayout::LabelRole)->widget()->setForegroundRole(QPalette::PlaceholderText);
     m_difference->setAccessibleName(tr("Changes"));
@@ -205,6 +207,9 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
     m_candidate = candidate;
     m_form->setVerticalSpacing(m_isBrief ? -1 : denseRowSpacing);
     m_anyToken = anyToken && !candidate.chosen;
+    showFormRow(m_form, m_newHolder, m_isChangeInHeading);
+    qobject_cast<QLabel*>(m_form->labelForField(m_token))
+        ->setText(m_isChangeInHeading ? tr("Old token") : cardFactLabel(CardFact::Token));
     m_isUnconfirmed = isUnconfirmed(candidate, SystemClock::instance().now(), m_validity);
     showSeen(currentRecord(candidate, SystemClock::instance().now(), m_validity), candidate.namesDatabase);
     if (candidate.result)
@@ -292,7 +297,7 @@ void TargetCard::showFacts(const ImpactCard& described)
     showRow(m_waiters, CardValue { .text = waiters.text, .note = datedRemark(waiters) }.line(),
         !m_isBrief || described.isContended);
     showRow(m_held, card.fact(CardFact::HeldFor).line());
-    showRow(m_remaining, omitsLease ? ttl.text : ttl.line());
+    showRow(m_remaining, omitsLease ? ttl.text : ttl.line(), !m_isChangeInHeading);
 }
 
 void TargetCard::showLines(const QList<ImpactLine>& lines)
@@ -377,9 +382,8 @@ void TargetCard::showLook()
             return;
         }
         m_badge->setState(Tone::Positive, QStringLiteral("check"), tr("New holder"));
-        m_note->setText(m_candidate.adopted ? tr("The lock changed holders after you selected it. If you continue, the "
-                                                 "new holder's lock will be released.")
-                : m_isBrief                 ? QString()
+        m_note->setText(m_candidate.adopted      ? tr("You have selected the new holder.")
+                : m_isBrief                      ? QString()
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;
@@ -406,6 +410,12 @@ void TargetCard::showChange()
         newHolder = tokenText(fields.first().value, maximumCardToken); // the token is only the name of the field
     else if (const QString owner = ownerText(m_candidate.found.owner); !owner.isEmpty())
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
+    if (m_isChangeInHeading) {
+        m_newHolder->setText(newHolder);
+        m_badge->hide();
+        return m_note->clear();
+    }
+
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     if (isWithoutHold(m_candidate.seen) && !m_anyToken) {
         return m_note->setText(tr("Your selection did not include a holder, and the lock is now held by %1. To release "

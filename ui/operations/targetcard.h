@@ -28,6 +28,8 @@ public:
     /// Shows only the lock, its holder, the verdict and the warnings.
     void setBrief(bool isBrief);
     void setKeyInHeading(bool isInHeading) { m_isKeyInHeading = isInHeading; } ///< from the next show() on
+    /// The card then only names the old and the new holder, from the next show() on.
+    void setChangeInHeading(bool isInHeading) { m_isChangeInHeading = isInHeading; }
     /// `validity` is from readValidity(). It applies from the next show() or tick().
     void setReadValidity(Milliseconds validity) { m_validity = validity; }
     /// The trace and the journal for the fact sheet, from the next show() on. `trace` is null or outlives the card.
@@ -60,6 +62,7 @@ private:
     LockAct m_act = LockAct::Release;
     bool m_anyToken = false;
     bool m_isKeyInHeading = false;
+    bool m_isChangeInHeading = false;
     bool m_isBrief = false;
     bool m_isUnconfirmed = false;
     Milliseconds m_validity = usualReadValidity;
@@ -74,6 +77,7 @@ private:
     QLabel* m_waiters;
     QLabel* m_held;
     QLabel* m_remaining;
+    QLabel* m_newHolder;
     QPushButton* m_adopt;
     QPushButton* m_lookAgain;
     QLabel* m_difference;

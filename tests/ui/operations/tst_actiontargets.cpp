@@ -375,7 +375,8 @@ void ActionTargetsTest::theNextHolderNeedsANewChoice()
     QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), releasePatience);
     auto* reason = dialog()->findChild<QLineEdit*>();
     reason->setText(u"stuck"_s);
-    QVERIFY(visibleText(*dialog()).contains(u"The holder has changed"));
+    QVERIFY(visibleText(*dialog()).contains(
+        hadHold ? u"The holder of lock:a has changed"_s : u"The holder of lock:a is not selected"_s));
     QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
     keepPicture(*dialog(), u"changed-%1"_s.arg(int(hadHold)));
 

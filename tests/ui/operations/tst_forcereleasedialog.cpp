@@ -181,7 +181,13 @@ void ForceReleaseDialogTest::changedHolderCanBeAdopted()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("The holder has changed")));
+    QCOMPARE(
+        m_dialog->findChild<QLabel*>(QStringLiteral("releaseQuestion"))->text(), u"The holder of lock:a has changed");
+    QCOMPARE(
+        m_dialog->findChild<QLabel*>(QStringLiteral("releaseAdvice"))->text(), u"Select the new holder, or cancel.");
+    QVERIFY2(allText(*m_dialog).count(u"changed") == 1 && !visibleText().contains(u"no longer"),
+        qPrintable(allText(*m_dialog)));
+    QVERIFY(visibleText().contains(u"token-of-another"));
     QVERIFY(!visibleText().contains(QStringLiteral("confirm again")));
     QTest::mouseClick(button(QStringLiteral("Select the new holder")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().allLooked());
@@ -206,7 +212,7 @@ void ForceReleaseDialogTest::anOpenDialogFollowsTheWorld()
     QTRY_VERIFY(visibleText().contains(QStringLiteral("Still held with this token")));
     giveReason();
     m_fake->changeSilently("lock:a", "token-of-another");
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("is now token-of-another")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("token-of-another")));
     QVERIFY(!visibleText().contains(QStringLiteral("Still held")));
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
     m_fake->remove("lock:a");

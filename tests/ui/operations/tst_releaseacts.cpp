@@ -353,7 +353,7 @@ void ReleaseActsTest::aDifferenceStopsTheAct()
     QVERIFY(m_fake->forceReleases().isEmpty());
     bool told = false;
     for (const MessageStrip* strip : m_dialog->findChildren<MessageStrip*>())
-        told = told || strip->text().contains(QStringLiteral("has changed since you selected it"));
+        told = told || strip->text().contains(QStringLiteral("Nothing was sent."));
     QVERIFY(told);
 }
 
