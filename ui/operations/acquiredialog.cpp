@@ -231,7 +231,22 @@ void AcquireDialog::take(const QByteArray& key)
     setBusy(true);
     m_locks->beginTaking();
     m_locks->sentActs().set(this, { key });
-    onFinished(m_deployment->acquire(request), this, [this](const Result<AcquireGrant>& grant) {
+    send(request);
+}
+
+void AcquireDialog::send(const AcquireRequest& request)
+{
+    onFinished(m_deployment->acquire(request), this, [this, request](const Result<AcquireGrant>& grant) {
+        // The list has answered this question. Choosing that library at once would skip the other checks of the key.
+        const FamilyId plain = FamilyRegistry::instance().byName("plain");
+        const bool isListedAsPlain
+            = request.family.isEmpty() && request.formerHold && request.formerHold->family == plain;
+        if (!grant && asksForLibrary(grant.error()) && isListedAsPlain && m_deployment && m_stop->isEnabled()) {
+            AcquireRequest chosen = request;
+            chosen.family = "plain";
+            return send(chosen);
+        }
+
         showAnswer(grant);
         m_locks->sentActs().set(this, {});
         m_locks->endTaking();

@@ -47,6 +47,7 @@ private:
     void buildForm(const Start& start);
     void acquire();
     void take(const QByteArray& key);
+    void send(const AcquireRequest& request);
     [[nodiscard]] LockLocation place() const;
     void stopWaiting();
     void giveBack(const Result<AcquireGrant>& grant);

@@ -35,6 +35,7 @@ private Q_SLOTS:
     void theDatabaseIsChosen();
     void theFormatIsChosen();
     void asksForTheLibrary();
+    void aLockListedAsPlainNeedsNoChoice();
     void staysOpenWithAWarning();
     void showsWhyNot();
     void takesAFencingToken();
@@ -154,6 +155,28 @@ void AcquireDialogTest::asksForTheLibrary()
     QVERIFY2(!text.contains(u"--") && !text.contains(u"support"), qPrintable(text));
     QCOMPARE(m_dialog->focusWidget(), m_dialog->findChild<QWidget*>(QStringLiteral("family")));
     keepPicture(*m_dialog, QStringLiteral("acquire-library"));
+}
+
+void AcquireDialogTest::aLockListedAsPlainNeedsNoChoice()
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    OwnLockEvidence evidence;
+    evidence.served.set(size_t(registry.byName("redisson")));
+    m_fake->setAcquireError(planOwnLock(registry, { .key = "lock:a", .canChoose = true }, evidence).error());
+    delete m_dialog;
+    const SeenHold listed { .family = registry.byName("plain"), .token = "token-a" };
+    m_dialog = new AcquireDialog(m_fake.get(), m_locks.get(), { .key = "lock:a", .hold = listed });
+    m_dialog->show();
+
+    m_fake->holdAnswers();
+    buttonIn(*m_dialog, QStringLiteral("Acquire"))->click();
+    QTRY_COMPARE(m_fake->acquires().size(), 1);
+    m_fake->setAcquireError({});
+    m_fake->answerHeld();
+
+    QTRY_COMPARE(m_locks->heldCount(), 1);
+    QCOMPARE(m_fake->acquires().constFirst().family, QByteArray());
+    QCOMPARE(m_fake->acquires().constLast().family, QByteArray("plain"));
 }
 
 void AcquireDialogTest::whatIsShownCanBeTyped_data()
