@@ -19,7 +19,6 @@ DiagnoseQuestion::DiagnoseQuestion(const Session& session, QWidget* parent)
 
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &DiagnoseQuestion::refresh);
-    connect(&trace.problems(), &ProblemWatch::changed, this, &DiagnoseQuestion::refresh);
     connect(&session, &Session::momentChanged, this, &DiagnoseQuestion::refresh);
     refresh();
 }
@@ -39,30 +38,25 @@ void DiagnoseQuestion::diagnoseNow()
     refresh();
 }
 
-void DiagnoseQuestion::setAskedByPage(bool isAskedByPage)
-{
-    m_isAskedByPage = isAskedByPage;
-    refresh();
-}
-
 void DiagnoseQuestion::refresh()
 {
     const SessionTrace& trace = m_session.trace();
     const TraceFlow::Step step = trace.flow().step();
-    const bool isDiagnosing = trace.problems().isDiagnosing();
     const bool isAsking = step == TraceFlow::Step::Measuring || step == TraceFlow::Step::AwaitingConsent;
 
     m_isUnasked = m_isUnasked && m_consent->isStartPending();
-    setVisible(isDiagnosing && isAsking && !m_isUnasked && !m_isAskedByPage && !m_session.past());
+    if (step == TraceFlow::Step::Measuring && isHidden())
+        m_consent->focusStartWhenReady();
+    setVisible(isAsking && !m_isUnasked && !m_session.past());
 
     if (step != TraceFlow::Step::Idle) {
-        m_isLatestTrace = isDiagnosing;
+        m_isErrorDue = true;
         return;
     }
 
     // During an outage, the message about the connection already has the error.
     const std::optional<Error>& error = trace.flow().error();
-    if (error && std::exchange(m_isLatestTrace, false) && trace.refusal().isEmpty() && !m_isAskedByPage)
+    if (error && std::exchange(m_isErrorDue, false) && trace.refusal().isEmpty())
         Q_EMIT failed(*error);
 }
 

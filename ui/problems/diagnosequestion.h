@@ -10,7 +10,8 @@ namespace lockscope {
 class Session;
 class TraceConsent;
 
-/// Asks for consent to Diagnose. It is hidden once the trace runs, whose progress is in the AnswerLine. GUI thread.
+/// Asks for consent to every trace of the tab, on any page. It is hidden once the trace runs, whose progress is in the
+/// AnswerLine and on a lock's page. GUI thread.
 class DiagnoseQuestion final : public QWidget {
     Q_OBJECT
 public:
@@ -21,8 +22,6 @@ public:
     void askToDiagnose();
     /// Diagnoses with consent already given. If the safety check has anything to report, the question appears anyway.
     void diagnoseNow();
-    /// Whether the visible page asks the same question itself.
-    void setAskedByPage(bool isAskedByPage);
 
 Q_SIGNALS:
     void failed(const lockscope::Error& error); ///< the load check or the trace of a diagnosis
@@ -32,9 +31,8 @@ private:
 
     const Session& m_session;
     TraceConsent* m_consent;
-    bool m_isAskedByPage = false;
     bool m_isUnasked = false; // diagnoseNow() waits for the load check
-    bool m_isLatestTrace = false; // and its error has not been reported
+    bool m_isErrorDue = false; // the outcome of the latest trace has not been checked
 };
 
 } // namespace lockscope

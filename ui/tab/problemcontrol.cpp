@@ -107,8 +107,6 @@ ProblemControl::ProblemControl(const WindowContext& context, const Connector& co
         m_question->askToDiagnose();
     });
     connect(m_question, &DiagnoseQuestion::failed, &context.notice, &MessageStrip::showError);
-    connect(&context.pages, &PageList::currentChanged, this,
-        [this] { m_question->setAskedByPage(m_context.pages.current() == ActionId::ShowHistory); });
     on(ActionId::ExportIncident, &ProblemControl::exportPresent);
     connect(&context.session, &Session::deploymentChanged, this, &ProblemControl::followDeployment);
     connect(&context.session, &Session::statusChanged, this, &ProblemControl::followStatus);
