@@ -86,10 +86,10 @@ constexpr ActionEntry actionTable[actionCount] = {
         "Ctrl+Z",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry",
             "Restore the locks of the last force-release, or of the selected audit entry") },
-    { ActionId::Trace, Group::Lock, "trace",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Find hold&ers and waiters"), "trace", "F6",
+    { ActionId::Trace, Group::Lock, "trace", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Diagnos&e this lock"),
+        "trace", "F6",
         QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Show which clients hold the selected lock, and which wait for it") },
+            "lockscope::ActionRegistry", "Trace the selected lock to find its holders, waiters and problems") },
     { ActionId::Diagnose, Group::Lock, "diagnose", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Diagnose…"),
         "doctor", "F7",
         QT_TRANSLATE_NOOP(

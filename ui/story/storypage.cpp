@@ -66,7 +66,6 @@ StoryPage::StoryPage(
     , m_message(new MessageStrip(this))
     , m_sentence(new MessageStrip(this))
     , m_lanes(new StoryView(this))
-    , m_fix(textLabel({}, this))
     , m_tabs(new ShrinkingStoryTabs(this))
     , m_holds(new HoldsPanel(auditFile, this))
     , m_trace(new TracePanel(session, this))
@@ -77,10 +76,9 @@ StoryPage::StoryPage(
     setObjectName(QStringLiteral("storyPage"));
     m_message->setClosable(true);
     m_sentence->setObjectName(QStringLiteral("storySentence"));
-    m_fix->setObjectName(QStringLiteral("storyFix"));
     buildTabs();
     auto* layout = flushLayout<QVBoxLayout>(this, 0);
-    auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
+    auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, { m_tabs, 1 } });
     history->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
     history->setSpacing(controlSpacing);
     m_body = addParts(new QBoxLayout(QBoxLayout::BottomToTop), { { history, 1 }, m_current });
@@ -132,7 +130,7 @@ QLayout* StoryPage::buildHeader()
         readAgain();
     });
 
-    auto* header = addParts(new QHBoxLayout, { back, { m_title, 1 }, m_since, buildExport() });
+    auto* header = addParts(new QHBoxLayout, { back, { m_title, 1 }, m_trace->buttons(), m_since, buildExport() });
     header->setContentsMargins(controlSpacing, controlSpacing, paneMargin, controlSpacing);
     header->setSpacing(controlSpacing);
     return header;
@@ -205,6 +203,14 @@ void StoryPage::wireSources()
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
     connect(m_holds->model(), &HistoryModel::arranged, this, &StoryPage::showCount);
     connect(m_tabs, &QTabWidget::currentChanged, this, &StoryPage::showCount);
+
+    const auto updateSentence = [this] { showSentence(m_lanes->chronicle()); };
+    connect(m_tabs, &QTabWidget::currentChanged, this, updateSentence);
+    connect(m_trace, &TracePanel::findingsShown, this, updateSentence);
+    connect(m_trace, &TracePanel::traceRequested, this, [this] {
+        if (m_tabs->currentWidget() != m_commands)
+            m_tabs->setCurrentWidget(m_trace);
+    });
 }
 
 void StoryPage::wireChart()
@@ -493,15 +499,24 @@ void StoryPage::showSentence(const LockChronicle& chronicle)
     const bool isNeedless = chronicle.sentence.isEmpty() || m_locks.isEverything()
         || (m_lanes->isDense() && chronicle.urgency == Urgency::None);
     const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
+    const bool repeatsFinding = m_tabs->currentWidget() == m_trace && m_trace->givesAdvice(chronicle.fix);
     const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Neutral;
-    if (!repeatsCard && !isNeedless)
-        m_sentence->showMessage(tone, chronicle.sentence, limits);
+    const QString fix = chronicle.fix.isEmpty() ? QString() : tr("What to do: %1").arg(chronicle.fix);
+    if (!repeatsCard && !repeatsFinding && !isNeedless)
+        m_sentence->showMessage(tone, chronicle.sentence, QString(fix + u'\n' + limits).trimmed());
     else if (!limits.isEmpty())
         m_sentence->showMessage(Tone::Neutral, limits);
     else
         m_sentence->clear();
-    m_fix->setText(tr("What to do: %1").arg(chronicle.fix));
-    m_fix->setHidden(chronicle.fix.isEmpty() || repeatsCard);
+    fitChart();
+}
+
+/// The chart yields to the sentence and to new lanes, so that the tabs below it stay in place.
+void StoryPage::fitChart()
+{
+    const int percent = m_body->direction() == QBoxLayout::LeftToRight ? 45 : 25;
+    const int sentence = m_sentence->isHidden() ? 0 : m_sentence->heightForWidth(m_tabs->width()) + controlSpacing;
+    m_lanes->setRoom(height() * percent / 100 - sentence);
 }
 
 void StoryPage::showCount()
@@ -538,7 +553,8 @@ void StoryPage::resizeEvent(QResizeEvent*)
 {
     constexpr int narrowestSideBySidePage = 900;
     m_body->setDirection(width() < narrowestSideBySidePage ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
-    m_lanes->setPageHeight(width() < narrowestSideBySidePage ? height() / 2 : height());
+    layout()->activate();
+    fitChart();
 }
 
 void StoryPage::keyPressEvent(QKeyEvent* event)

@@ -30,7 +30,7 @@ class Settings;
 class StoryView;
 class TracePanel;
 
-/// What happened to a lock or a group: one sentence, the chart and the fix, above the clients, the holds and
+/// What happened to a lock or a group: one sentence with its fix, and the chart, above the clients, the holds and
 /// the commands. For all locks, it has only the clients and the holds. It reads the history in a worker, and only while
 /// it is visible. GUI thread.
 class StoryPage final : public QWidget {
@@ -107,6 +107,7 @@ private:
     void refresh();
     void showChronicle(const ChronicleJob& job);
     void showSentence(const LockChronicle& chronicle);
+    void fitChart();
     void showCount();
 
     const Session& m_session;
@@ -119,7 +120,6 @@ private:
     MessageStrip* m_message;
     MessageStrip* m_sentence;
     StoryView* m_lanes;
-    QLabel* m_fix;
     QTabWidget* m_tabs;
     HoldsPanel* m_holds;
     TracePanel* m_trace;

@@ -221,10 +221,10 @@ void StoryView::resetPeriod()
         showPeriod(m_chronicle.fromMs, m_chronicle.untilMs);
 }
 
-void StoryView::setPageHeight(int pixels)
+void StoryView::setRoom(int pixels)
 {
-    m_pageHeight = pixels;
-    arrangeLanes();
+    if (std::exchange(m_room, pixels) != pixels)
+        arrangeLanes();
 }
 
 void StoryView::showPeriod(qint64 fromMs, qint64 untilMs)
@@ -281,9 +281,8 @@ void StoryView::arrangeLanes()
         ++rows;
     }
     const int lanesHeight = int(rows) * LaneFrame::laneHeight + margins.legend + 2 * frameWidth();
-    const int preferred = std::clamp(m_pageHeight * (m_isDense ? 33 : 17) / 100, 90, 360);
     if (m_chart)
-        margins.ruler = std::clamp(m_pageHeight / 2 - lanesHeight, lowestHoldScale, preferred);
+        margins.ruler = std::max(m_room - lanesHeight, lowestHoldScale);
     m_axis.setMargins(margins);
     setFixedHeight(margins.ruler + lanesHeight);
     m_axis.setLaneCount(size_t(m_laneNames.size()));

@@ -26,7 +26,7 @@ public:
     void choosePeriod(qint64 fromMs, qint64 untilMs); ///< as by zooming
     void select(const SelectedPeriod& period);
     void setMarkedTime(qint64 ms); ///< 0: none
-    void setPageHeight(int pixels); ///< the chart takes at most half of it
+    void setRoom(int pixels); ///< the height of a view with a chart, unless its lanes need more
 
     [[nodiscard]] const LockChronicle& chronicle() const { return m_chronicle; }
     [[nodiscard]] const QStringList& laneNames() const { return m_laneNames; }
@@ -75,7 +75,7 @@ private:
     SelectedPeriod m_defaultPeriod;
     SelectedPeriod m_selection;
     qint64 m_markedMs = 0;
-    int m_pageHeight = 640;
+    int m_room = 290;
     bool m_hasWaiterLane = false; // the last one
     bool m_isPeriodChosen = false;
     bool m_isDense = false;

@@ -63,7 +63,7 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
         if (const QString refusal = m_context.session.trace().refusal(); refusal.isEmpty())
             m_story.show(request->subject)->showTrace();
         else
-            m_context.notice.showMessage(Tone::Info, tr("A trace is not available."), refusal);
+            m_context.notice.showMessage(Tone::Info, tr("Diagnose is not available."), refusal);
         break;
     case LockRequest::Action::CheckServer:
         m_context.pages.open(ActionId::ShowServer);
@@ -103,7 +103,7 @@ void RequestControl::release(LockSubject subject)
 {
     if (!findTracedHolds(*m_table.model(), subject)) {
         return m_context.notice.showMessage(Tone::Info, tr("The holder has changed since the trace."),
-            tr("Click Show to see the current holder, or run a new trace."));
+            tr("Click Show to see the current holder, or diagnose the lock again."));
     }
 
     subject.locks = subject.locks.mid(0, subject.mostReleased);

@@ -9,14 +9,11 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
-#include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "reports/activityreport.h"
-#include "trace/traceconsent.h"
 
 #include <QEvent>
 #include <QLabel>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QTreeWidget>
 
@@ -32,22 +29,18 @@ CommandList::CommandList(SessionTrace& trace, QWidget* parent)
     : QWidget(parent)
     , m_trace(trace)
     , m_status(textLabel({}, this))
-    , m_follow(new QPushButton(tr("Trace commands…"), this))
-    , m_consent(new TraceConsent(trace.flow(), this))
     , m_rows(new QTreeWidget(this))
 {
     m_status->setObjectName(QStringLiteral("commandStatus"));
-    m_follow->setObjectName(QStringLiteral("followCommands"));
+    m_status->setMinimumHeight(2 * fontMetrics().lineSpacing()); // the list stays in place when the text wraps
     m_rows->setObjectName(QStringLiteral("keyCommands"));
     setUpList(m_rows, tr("Commands"), { tr("Time"), tr("Client"), tr("Result"), tr("Command") });
     m_rows->setAllColumnsShowFocus(true);
-    m_rows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // yields to the question
+    m_rows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
 
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
-    addParts(layout, { addParts(new QHBoxLayout, { { m_status, 1 }, m_follow }), m_consent, { m_rows, 1 } });
-    orderTabs(layout);
+    addParts(layout, { m_status, { m_rows, 1 } });
 
-    connect(m_follow, &QPushButton::clicked, this, &CommandList::offerTrace);
     connect(&trace.flow(), &TraceFlow::changed, this, &CommandList::refresh);
     connect(&trace.flow(), &TraceFlow::reportChanged, this, &CommandList::refresh);
     connect(&trace, &SessionTrace::refusalChanged, this, &CommandList::refresh);
@@ -61,17 +54,6 @@ void CommandList::setKey(qint32 database, const std::optional<QByteArray>& key)
     refresh();
 }
 
-void CommandList::offerTrace()
-{
-    if (!m_key)
-        return;
-    LockRecord lock;
-    lock.key = *m_key;
-    lock.database = m_database;
-    m_trace.prepare(&lock);
-    m_consent->focusStartWhenReady();
-}
-
 void CommandList::refresh()
 {
     const TraceFlow& flow = m_trace.flow();
@@ -79,7 +61,6 @@ void CommandList::refresh()
     const bool mayShow = isVisible() && m_key && report && !Presentation::isOn();
     const std::optional<KeyActivity> activity = mayShow ? keyActivityOf(*report, m_database, *m_key) : std::nullopt;
 
-    m_follow->setEnabled(m_trace.refusal().isEmpty() && flow.step() != TraceFlow::Step::Running);
     m_status->setText(statusText(activity));
     showCommands(activity ? activity->commands : QList<KeyCommand>());
 }
@@ -97,7 +78,7 @@ QString CommandList::statusText(const std::optional<KeyActivity>& activity) cons
     if (!activity && isTraceRefused(m_trace))
         return tr("The commands are unknown, because the trace was refused.") + stop;
     if (!activity)
-        return tr("Run a trace to see the commands that clients send for this key.") + stop;
+        return tr("Click Diagnose to see the commands that clients send for this key.") + stop;
 
     const QString since = wallTimeText(activity->sinceMs);
     const QString length = durationText(Milliseconds(activity->untilMs - activity->sinceMs));

@@ -6,16 +6,13 @@
 #include <QWidget>
 
 class QLabel;
-class QPushButton;
 class QTreeWidget;
 
 namespace lockscope {
 
 class SessionTrace;
-class TraceConsent;
 
-/// The commands on one key, from the running or the latest trace. It starts a trace only after the user has asked for
-/// one and has consented. GUI thread.
+/// The commands on one key, from the running or the latest trace. GUI thread.
 class CommandList final : public QWidget {
     Q_OBJECT
 public:
@@ -29,7 +26,6 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void offerTrace();
     void refresh();
     [[nodiscard]] QString statusText(const std::optional<KeyActivity>& activity) const;
     void showCommands(const QList<KeyCommand>& commands);
@@ -37,8 +33,6 @@ private:
 
     SessionTrace& m_trace;
     QLabel* m_status;
-    QPushButton* m_follow;
-    TraceConsent* m_consent;
     QTreeWidget* m_rows;
     qint32 m_database = 0;
     std::optional<QByteArray> m_key;

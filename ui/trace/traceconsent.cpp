@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceconsent.h"
 
+#include "base/text/bytetext.h"
 #include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "reports/tracetext.h"
@@ -11,7 +11,6 @@
 #include <QCheckBox>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QSpinBox>
 
@@ -20,22 +19,18 @@ namespace lockscope {
 TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     : QWidget(parent)
     , m_flow(flow)
-    , m_error(new MessageStrip(this))
     , m_load(new MessageStrip(this))
     , m_risks(new MessageStrip(this))
     , m_force(new QCheckBox(this))
-    , m_durationLabel(new QLabel(tr("Duration:"), this))
     , m_duration(new QSpinBox(this))
-    , m_elapsed(mutedLabel({}, this))
-    , m_progress(new QProgressBar(this))
     , m_start(new QPushButton(this))
-    , m_cancel(new QPushButton(tr("Cancel trace"), this))
+    , m_cancel(new QPushButton(tr("Cancel"), this))
 {
     m_force->setObjectName(QStringLiteral("forceTrace"));
     m_start->setObjectName(QStringLiteral("startTrace"));
     markPrimary(m_start);
     m_cancel->setObjectName(QStringLiteral("cancelTrace"));
-    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { m_error, m_load, m_risks, m_force });
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { m_load, m_risks, m_force });
     layout->addLayout(buildControls());
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 
@@ -49,7 +44,6 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
             m_flow.start(false);
         refresh();
     });
-    connect(&flow, &TraceFlow::reportChanged, this, &TraceConsent::refreshProgress);
     refresh();
 }
 
@@ -59,13 +53,11 @@ QLayout* TraceConsent::buildControls()
     m_duration->setSuffix(tr(" s"));
     m_duration->setAccessibleName(tr("Duration of the trace"));
     m_duration->setKeyboardTracking(false);
-    m_durationLabel->setBuddy(m_duration);
-    m_progress->setTextVisible(false);
-    m_progress->setAccessibleName(tr("Progress of the trace"));
+    auto* label = new QLabel(tr("Duration:"), this);
+    label->setBuddy(m_duration);
     for (QPushButton* button : { m_start, m_cancel })
         button->setAutoDefault(true);
-    return addParts(new QHBoxLayout,
-        { m_durationLabel, m_duration, m_elapsed, { m_progress, 1 }, boxStretch(), m_start, m_cancel });
+    return addParts(new QHBoxLayout, { label, m_duration, boxStretch(1), m_start, m_cancel });
 }
 
 void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }
@@ -93,17 +85,13 @@ void TraceConsent::refresh()
     const bool isAsking = step == Step::AwaitingConsent;
     const bool isMeasuring = step == Step::Measuring;
     const bool isPreparing = isAsking || isMeasuring;
-    if (m_flow.error())
-        m_error->showError(*m_flow.error());
-    else
-        m_error->clear();
     // The previous question stays during a new check, so that Start does not move away in the middle of a click.
     if (isAsking)
-        m_load->showMessage(Tone::Info, tracePreflightText(m_flow.preflight(), m_flow.request()));
+        m_load->showMessage(Tone::Info, question(), tracePreflightText(m_flow.preflight(), m_flow.request()));
     else if (!isPreparing)
         m_load->clear();
-    else if (m_load->isHidden())
-        m_load->showMessage(Tone::Neutral, tr("Measuring the server's traffic and free memory…"));
+    else if (m_load->isHidden() || m_load->text() != question())
+        m_load->showMessage(Tone::Neutral, question(), tr("Measuring the server's traffic and free memory…"));
     const QString risks = (m_flow.preflight().risks + m_flow.preflight().warnings).join(u'\n');
     if (isAsking && m_flow.needsForce())
         m_risks->showMessage(Tone::Danger, tr("Running a trace now is risky."), risks);
@@ -114,15 +102,13 @@ void TraceConsent::refresh()
 
     // An override applies to the question on screen, and never to a later one.
     const bool offersForce = isAsking && m_flow.offersForce();
-    m_force->setText(m_flow.needsForce() ? tr("Trace despite the risk") : tr("Run MONITOR without the load check"));
+    m_force->setText(m_flow.needsForce() ? tr("Diagnose despite the risk") : tr("Run MONITOR without the load check"));
     m_force->setChecked(offersForce && m_force->isChecked());
     m_force->setEnabled(offersForce);
     m_force->setVisible(offersForce || (isMeasuring && !m_force->isHidden()));
     const QSignalBlocker blocker(m_duration);
     if (const int seconds = int(m_flow.request().duration.count() / 1000); seconds != m_duration->value())
         m_duration->setValue(seconds);
-    for (QWidget* part : std::initializer_list<QWidget*> { m_durationLabel, m_duration, m_start })
-        part->setVisible(isPreparing);
     const bool canStart = isMeasuring || !m_flow.needsForce() || m_force->isChecked();
     // A disabled button would pass the focus to Cancel, and the user's Space with it.
     if (m_start->hasFocus() && !canStart) {
@@ -130,12 +116,8 @@ void TraceConsent::refresh()
         m_focusFrom = this;
     }
     m_start->setEnabled(canStart);
-    m_start->setText(m_isStartPending ? tr("Checking the load…") : tr("Start trace"));
-    m_cancel->setVisible(step != Step::Idle);
-    m_elapsed->setVisible(step == Step::Running);
-    m_progress->setVisible(step == Step::Running);
-    refreshProgress();
-    setVisible(step != Step::Idle || m_flow.error());
+    m_start->setText(m_isStartPending ? tr("Checking the load…") : tr("Start"));
+    setVisible(isPreparing);
     if (!isPreparing)
         m_focusFrom = nullptr;
     else if (isAsking && m_focusFrom && std::exchange(m_focusFrom, nullptr) == window()->focusWidget()) {
@@ -144,13 +126,11 @@ void TraceConsent::refresh()
     }
 }
 
-void TraceConsent::refreshProgress()
+QString TraceConsent::question() const
 {
-    const qint64 totalMs = m_flow.request().duration.count();
-    const qint64 doneMs = m_flow.report() ? std::min(m_flow.report()->durationMs, totalMs) : 0;
-    m_progress->setRange(0, int(totalMs));
-    m_progress->setValue(int(doneMs));
-    m_elapsed->setText(tr("Tracing, %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
+    constexpr int longestAskedKey = 80;
+    const std::optional<QByteArray>& key = m_flow.request().scope.key;
+    return key ? tr("Diagnose %1?").arg(displayText(*key, longestAskedKey)) : tr("Diagnose all locks?");
 }
 
 } // namespace lockscope

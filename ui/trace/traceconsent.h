@@ -5,8 +5,6 @@
 #include <QWidget>
 
 class QCheckBox;
-class QLabel;
-class QProgressBar;
 class QPushButton;
 class QSpinBox;
 
@@ -15,7 +13,7 @@ namespace lockscope {
 class MessageStrip;
 class TraceFlow;
 
-/// Asks for consent to a trace, and then shows its progress. Hidden while there is neither.
+/// Asks for consent to the trace of a diagnosis, and names its scope. Hidden while there is no question.
 class TraceConsent final : public QWidget {
     Q_OBJECT
 public:
@@ -33,17 +31,13 @@ protected:
 private:
     [[nodiscard]] QLayout* buildControls();
     void refresh();
-    void refreshProgress();
+    [[nodiscard]] QString question() const;
 
     TraceFlow& m_flow;
-    MessageStrip* m_error;
     MessageStrip* m_load;
     MessageStrip* m_risks;
     QCheckBox* m_force;
-    QLabel* m_durationLabel;
     QSpinBox* m_duration;
-    QLabel* m_elapsed;
-    QProgressBar* m_progress;
     QPushButton* m_start;
     QPushButton* m_cancel;
     QPointer<QWidget> m_focusFrom; // null: the focus is not to be moved

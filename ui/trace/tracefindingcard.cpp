@@ -4,6 +4,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "base/durationtext.h"
+#include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
 #include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
@@ -146,6 +147,8 @@ void TraceFindingCard::setPageKey(const std::optional<QByteArray>& key)
 {
     const auto isOfPage = [&key](const LockSubject::Lock& lock) { return lock.key == key; };
     m_actions->setHidden(std::ranges::any_of(m_actions->subject().locks, isOfPage));
+    if (key && m_keys->text() == displayText(*key))
+        setField(m_keys, {});
 }
 
 void TraceFindingCard::resizeEvent(QResizeEvent* event)

@@ -11,6 +11,8 @@
 #include "common/selectedperiod.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/traceadvice.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -24,7 +26,6 @@
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
 #include "trace/clienttable.h"
-#include "trace/traceconsent.h"
 #include "trace/tracefindingcard.h"
 
 #include <QComboBox>
@@ -61,11 +62,10 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_trace(session.trace())
-    , m_find(new QPushButton(this))
-    , m_duration(mutedLabel({}, this))
-    , m_header(new QBoxLayout(QBoxLayout::LeftToRight))
+    , m_buttons(new QWidget(this))
+    , m_stop(new QPushButton(tr("Stop"), m_buttons))
+    , m_find(new QPushButton(themedIcon(QStringLiteral("doctor")), tr("&Diagnose…"), m_buttons))
     , m_message(new MessageStrip(this))
-    , m_consent(new TraceConsent(m_trace.flow(), this))
     , m_origin(textLabel({}, this))
     , m_summaryFold(new QToolButton(this))
     , m_summary(new MessageStrip(this))
@@ -81,10 +81,12 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     m_message->setClosable(true);
     makeNote(m_origin);
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
-    m_findings->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // it yields to the question
+    m_origin->setMinimumHeight(2 * fontMetrics().lineSpacing()); // the table stays in place when the text wraps
+    m_findings->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    buildButtons();
     TraceFlow& flow = m_trace.flow();
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
-    addParts(layout, { buildHeader(), m_message, m_consent, { buildResults(), 1 }, buildOffer() });
+    addParts(layout, { m_origin, m_message, { buildResults(), 1 }, buildOffer() });
     orderTabs(layout);
 
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
@@ -100,11 +102,15 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     refreshReport();
 }
 
-QLayout* TracePanel::buildHeader()
+void TracePanel::buildButtons()
 {
+    m_stop->setObjectName(QStringLiteral("stopPageTrace"));
     m_find->setObjectName(QStringLiteral("findClients"));
+    addParts(flushLayout<QHBoxLayout>(m_buttons, controlSpacing), { m_stop, m_find });
+
+    connect(m_stop, &QPushButton::clicked, &m_trace.flow(), &TraceFlow::cancel);
+    connect(m_find, &QPushButton::clicked, this, &TracePanel::traceRequested);
     connect(m_find, &QPushButton::clicked, this, &TracePanel::prepare);
-    return addParts(m_header, { { m_origin, 1 }, { m_find, 0, Qt::AlignCenter }, { m_duration, 0, Qt::AlignCenter } });
 }
 
 QWidget* TracePanel::buildResults()
@@ -174,6 +180,12 @@ bool TracePanel::hasDeadlock() const
            });
 }
 
+bool TracePanel::givesAdvice(const QString& advice) const
+{
+    return std::ranges::any_of(
+        m_fixes, [&advice](const QString& fix) { return !fix.isEmpty() && advice.contains(fix); });
+}
+
 bool TracePanel::hasEvidence() const
 {
     const TraceReport* report = shownReport();
@@ -189,12 +201,7 @@ void TracePanel::prepare()
     LockRecord lock;
     lock.key = m_locks.key.value_or(QByteArray());
     lock.database = m_locks.database.value_or(0);
-
-    // A disabled button would pass the focus to its neighbor.
-    if (m_find->hasFocus())
-        setFocus();
     m_trace.prepare(m_locks.key ? &lock : nullptr);
-    m_consent->focusStartWhenReady();
 }
 
 const TraceReport* TracePanel::shownReport() const
@@ -213,6 +220,12 @@ const TraceReport* TracePanel::shownReport() const
 
 QString TracePanel::originText() const
 {
+    if (const TraceFlow& flow = m_trace.flow(); flow.step() == TraceFlow::Step::Running) {
+        const std::optional<TraceReport>& live = flow.report();
+        const qint64 totalMs = flow.request().duration.count();
+        return tr("Tracing, %1 of %2 s").arg(live ? std::min(live->durationMs, totalMs) / 1000 : 0).arg(totalMs / 1000);
+    }
+
     const TraceReport* report = shownReport();
     if (report && report->stop == TraceStop::MonitorRefused)
         return tr("Without MONITOR, only tokens can name the holders, and Redis does not record who waits.");
@@ -231,29 +244,24 @@ QString TracePanel::originText() const
 
     if (const QString refusal = m_trace.refusal(); !refusal.isEmpty())
         return refusal;
-    if (!m_tables.isEmpty())
-        return tr("Tokens or earlier traces name these holders, but Redis does not record who waits.");
-    return m_chart ? tr("The tokens do not name their holders, and Redis does not record who waits.")
-                   : tr("Redis does not record which clients hold a lock or wait for it. A brief trace finds them.");
+    const QString unknown = !m_tables.isEmpty()
+        ? tr("Tokens or earlier traces name these holders, but Redis does not record who waits.")
+        : m_chart ? tr("The tokens do not name their holders, and Redis does not record who waits.")
+                  : tr("Redis does not record which clients hold a lock or wait for it.");
+    return tr("%1 Click Diagnose to find the clients.").arg(unknown);
 }
 
 void TracePanel::refreshControls()
 {
-    const bool isIdle = m_trace.flow().step() == TraceFlow::Step::Idle;
-    const bool mayTrace = m_trace.refusal().isEmpty();
-    m_find->setText(hasEvidence() ? tr("Trace &again…") : tr("Find holders and &waiters…"));
-    m_find->setEnabled(mayTrace && isIdle);
+    const bool isRunning = m_trace.flow().step() == TraceFlow::Step::Running;
+    m_stop->setVisible(isRunning);
+    m_find->setEnabled(m_trace.refusal().isEmpty() && !isRunning);
     m_origin->setText(originText());
 
-    // On an empty tab, the button is in the middle, below its explanation.
-    const bool isInvitation = isIdle && !shownReport() && m_tables.isEmpty();
-    m_header->setDirection(isInvitation ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_header->setContentsMargins(4, isInvitation ? 40 : 0, 0, 0);
-    m_header->setSpacing(isInvitation ? 14 : 6);
-    m_origin->setAlignment(isInvitation ? Qt::AlignCenter : Qt::AlignRight | Qt::AlignVCenter);
-    m_find->setDefault(isInvitation);
-    m_duration->setText(tr("Traces the server for %1.").arg(wholeSecondsText(m_trace.flow().request().duration)));
-    m_duration->setVisible(isInvitation && mayTrace);
+    // On an empty tab, the explanation is in the middle.
+    const bool isEmpty = !isRunning && !shownReport() && m_tables.isEmpty();
+    m_origin->setContentsMargins(4, isEmpty ? 40 : 0, 0, 0);
+    m_origin->setAlignment(isEmpty ? Qt::AlignCenter : Qt::AlignLeading | Qt::AlignVCenter);
 }
 
 void TracePanel::refreshReport()
@@ -271,6 +279,7 @@ void TracePanel::refreshReport()
         m_marked.clear();
     }
     showOffer();
+    Q_EMIT findingsShown();
 }
 
 void TracePanel::showSummary(const TraceReport& report)
@@ -335,11 +344,6 @@ void TracePanel::showFindings(const TraceReport& report)
 {
     const bool omitsContention = report.hasWarnings() || !m_clients.lists.isEmpty();
     const ProblemReport& diagnosis = m_trace.problems().diagnosis();
-    struct Card {
-        const TraceFinding* finding;
-        const Problem* problem;
-        TraceSeverity severity;
-    };
     QList<Card> findings;
     for (const TraceFinding& finding : report.findings) {
         // A semaphore without permits has no holder that could be silent.
@@ -363,10 +367,17 @@ void TracePanel::showFindings(const TraceReport& report)
     }
 
     std::ranges::stable_sort(findings, std::greater(), &Card::severity);
+    showCards(findings, report);
+}
+
+void TracePanel::showCards(const QList<Card>& findings, const TraceReport& report)
+{
+    const ProblemReport& diagnosis = m_trace.problems().diagnosis();
     const qsizetype count = std::min(findings.size(), mostTraceCards);
     const bool isProblemFirst = count > 0 && findings.first().severity != TraceSeverity::Info;
     m_resultColumn->setDirection(isProblemFirst ? QBoxLayout::BottomToTop : QBoxLayout::TopToBottom);
 
+    m_fixes.clear();
     while (m_cards.size() > count)
         delete m_cards.takeLast();
     for (qsizetype i = 0; i < count; ++i) {
@@ -374,11 +385,15 @@ void TracePanel::showFindings(const TraceReport& report)
             m_cards += new TraceFindingCard(m_findings->widget());
             m_cardColumn->addWidget(m_cards.constLast());
         }
-        if (findings.at(i).finding)
-            m_cards.at(i)->showFinding(
-                *findings.at(i).finding, report, endedProblemOf(*findings.at(i).finding, diagnosis));
-        else
+
+        if (const TraceFinding* finding = findings.at(i).finding) {
+            const Problem* ended = endedProblemOf(*finding, diagnosis);
+            m_cards.at(i)->showFinding(*finding, report, ended);
+            if (!ended)
+                m_fixes << finding->fix << traceKindFix(finding->kind);
+        } else {
             m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
+        }
         m_cards.at(i)->setPageKey(m_locks.key);
     }
     m_moreFindings->setText(
@@ -428,7 +443,7 @@ void TracePanel::exportTo(const QString& path)
 {
     const TraceReport* report = shownReport();
     if (!report)
-        return m_message->showMessage(Tone::Danger, tr("There is no report to save. Run a trace first."));
+        return m_message->showMessage(Tone::Danger, tr("There is no report to save. Click Diagnose first."));
     const bool isHtml = path.endsWith(u".html", Qt::CaseInsensitive) || path.endsWith(u".htm", Qt::CaseInsensitive);
     const Status saved = saveFile(path, isHtml ? traceToHtml(*report) : QByteArray(traceToJson(*report) + '\n'));
     if (saved)

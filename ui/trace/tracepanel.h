@@ -6,7 +6,6 @@
 
 #include <QWidget>
 
-class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QPushButton;
@@ -20,11 +19,10 @@ class ClientTable;
 class MessageStrip;
 class Session;
 class SessionTrace;
-class TraceConsent;
 class TraceFindingCard;
 
-/// The clients and findings of some locks in the session's trace, with the consent and progress of a new trace. A
-/// single key is traced with its wait chain; anything else needs a trace of all locks. Without a trace, it
+/// The clients and findings of some locks in the session's trace, and the buttons that ask for a new trace and stop
+/// it. A single key is traced with its wait chain; anything else needs a trace of all locks. Without a trace, it
 /// lists the holders that tokens name. GUI thread.
 class TracePanel final : public QWidget {
     Q_OBJECT
@@ -32,6 +30,7 @@ public:
     /// `session` outlives it.
     explicit TracePanel(const Session& session, QWidget* parent = nullptr);
 
+    [[nodiscard]] QWidget* buttons() const { return m_buttons; } ///< for the page to place and own
     void setLocks(const LockSelection& locks);
     /// The recorded holds of the locks; `chart` may be null.
     void setHolds(const SharedHoldChart& chart, const HoldPeriod& figures);
@@ -39,6 +38,8 @@ public:
     /// Asks for consent to another trace if the latest one has nothing about these locks.
     void offerTrace();
     [[nodiscard]] bool hasDeadlock() const; ///< among the findings about these locks
+    /// Whether a finding that has not ended is shown with a fix that `advice` contains.
+    [[nodiscard]] bool givesAdvice(const QString& advice) const;
     [[nodiscard]] bool canSave() const;
     /// Asks for a file's name, and calls exportTo().
     void askForFile(bool isHtml);
@@ -51,9 +52,17 @@ public:
 
 Q_SIGNALS:
     void clientsShown();
+    void findingsShown();
+    void traceRequested(); ///< with the Diagnose button
 
 private:
-    [[nodiscard]] QLayout* buildHeader();
+    struct Card {
+        const TraceFinding* finding;
+        const Problem* problem; ///< without a finding
+        TraceSeverity severity;
+    };
+
+    void buildButtons();
     [[nodiscard]] QWidget* buildResults();
     [[nodiscard]] QWidget* buildOffer();
     void prepare();
@@ -67,6 +76,7 @@ private:
     void showSummary(const TraceReport& report);
     void showClients();
     void showFindings(const TraceReport& report);
+    void showCards(const QList<Card>& findings, const TraceReport& report);
     void showOffer();
 
     const Session& m_session;
@@ -77,11 +87,11 @@ private:
     LockClients m_clients;
     QString m_namesFile;
     QList<quint64> m_marked; // TracedLock::id
+    QStringList m_fixes; // of the current findings that are shown
+    QWidget* m_buttons;
+    QPushButton* m_stop;
     QPushButton* m_find;
-    QLabel* m_duration;
-    QBoxLayout* m_header;
     MessageStrip* m_message;
-    TraceConsent* m_consent;
     QLabel* m_origin; // where the results come from, or why there are none
     QToolButton* m_summaryFold;
     MessageStrip* m_summary;

@@ -128,7 +128,7 @@ void WindowWordingTest::anActionHasTheNameOfWhatItOpens()
     QVERIFY(ShellFixture::settle(ui.openFake(u"shop"_s)));
     QCOMPARE(actionTitle(ui.action(ActionId::ShowHistory)), u"Activity"_s);
     QCOMPARE(actionTitle(ui.action(ActionId::Undo)), u"Restore locks"_s);
-    QCOMPARE(actionTitle(ui.action(ActionId::Trace)), u"Find holders and waiters"_s);
+    QCOMPARE(actionTitle(ui.action(ActionId::Trace)), u"Diagnose this lock"_s);
     QCOMPARE(actionTitle(ui.action(ActionId::Presentation)), u"Presentation mode"_s);
 }
 

@@ -79,7 +79,8 @@ struct ChartedPage {
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
             const HoldGrid& grid = view.picture().plot.grid;
             return grid.period == ChartPeriod { view.axis().from(), view.axis().until() }
-            && grid.columns == view.axis().frame().plotWidth();
+            && grid.columns == view.axis().frame().plotWidth()
+                && grid.rows == holdLengthArea(view.axis().frame()).height();
         };
         return QTest::qWaitFor(isDrawn, chartPatience);
     }

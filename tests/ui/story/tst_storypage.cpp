@@ -220,9 +220,16 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
         shown().sentence.contains(u"worker-a") && shown().sentence.contains(u"worker-b"), patience);
     QCOMPARE(shown().lanes.size(), 2);
     QVERIFY(draws(StorySpan::Kind::Waiting) && draws(StorySpan::Kind::Removal));
-    QVERIFY(visibleText(*m_tab).contains(traceKindFix(TraceFinding::Kind::WorkOutlastsTtl)));
+
+    // The finding and the sentence tell the same, so each tab shows one of them.
+    const auto fixes = [this] { return visibleText(*m_tab).count(traceKindFix(TraceFinding::Kind::WorkOutlastsTtl)); };
+    auto* tabs = m_tab->findChild<StoryPage*>()->findChild<QTabWidget*>();
+    tabs->setCurrentIndex(0);
+    QVERIFY(fixes() == 1 && !m_window->visible("storySentence"));
     HoldsPanel* holds = m_tab->findChild<HoldsPanel*>();
-    m_tab->findChild<StoryPage*>()->findChild<QTabWidget*>()->setCurrentWidget(holds);
+    tabs->setCurrentWidget(holds);
+    QVERIFY(fixes() == 1 && m_window->visible("storySentence"));
+
     const auto events = [holds](int row) { return holds->model()->index(row, HistoryModel::Events).data().toString(); };
     QTRY_VERIFY2_WITH_TIMEOUT(events(1).contains(u"refused"), qPrintable(events(1)), patience);
     QVERIFY2(events(0).contains(u"deleted the lock of worker-b"), qPrintable(events(0)));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "common/lockactionbar.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -9,6 +10,8 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "problems/answerline.h"
+#include "story/currenthold.h"
+#include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
@@ -31,6 +34,7 @@
 #include <QLabel>
 #include <QRegularExpression>
 #include <QSpinBox>
+#include <QTabBar>
 #include <QTabWidget>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -95,9 +99,10 @@ struct TracedWindow {
     {
         window.pages().open(ActionId::FocusTable);
         trigger(ActionId::Trace);
-        button(page(), "findClients").click();
+        button(window, "findClients").click();
     }
     [[nodiscard]] TracePanel& page() const { return *window.findChild<TracePanel*>(); }
+    [[nodiscard]] TraceConsent& question() const { return *window.findChild<TraceConsent*>(); }
     [[nodiscard]] TraceFlow& flow() const { return *window.findChild<TraceFlow*>(); }
     [[nodiscard]] bool reaches(TraceFlow::Step step) const
     {
@@ -108,17 +113,17 @@ struct TracedWindow {
         return *place.findChild<QPushButton*>(QString::fromLatin1(name));
     }
     /// Consents to a trace that cannot end on its own during a test.
-    [[nodiscard]] bool consent(const QWidget& place) const
+    [[nodiscard]] bool consent() const
     {
-        place.findChild<QSpinBox*>(QString())->setValue(120);
+        question().findChild<QSpinBox*>(QString())->setValue(120);
         if (!reaches(TraceFlow::Step::AwaitingConsent))
             return false;
-        button(place, "startTrace").click();
+        button(question(), "startTrace").click();
         return flow().step() == TraceFlow::Step::Running;
     }
-    [[nodiscard]] bool cancel(const QWidget& place) const
+    [[nodiscard]] bool cancel() const
     {
-        button(place, "cancelTrace").click();
+        button(window, "stopPageTrace").click();
         return reaches(TraceFlow::Step::Idle) && flow().report() && flow().report()->stop == TraceStop::Cancelled;
     }
     /// Whether the page has a lane in which this client holds a lock or waits for one.
@@ -140,7 +145,7 @@ struct TracedWindow {
     [[nodiscard]] bool trace(const ContendedLock& lock) const
     {
         propose();
-        return consent(page()) && waitUntil([&] { return showsParties(lock); }) && cancel(page());
+        return consent() && waitUntil([&] { return showsParties(lock); }) && cancel();
     }
     [[nodiscard]] QString note() const
     {
@@ -181,7 +186,8 @@ private Q_SLOTS:
     void needsConsentAndAnOverride();
     void warnsThatAFullCacheEvictsLocks();
     void aClickWaitsForTheLoadCheck();
-    void theQuestionComesBeforeTheFindings();
+    void everyEntryDiagnosesWithItsOwnScope();
+    void aDiagnosisMovesNoButtonOfThePage();
     void showsResultsWhileTheTokenHolds();
     void resultsStateTheirOwnScopeAndTime();
     void countsTheProblemsThatItDoesNotShow();
@@ -238,8 +244,8 @@ void TracePanelTest::oneButtonFindsTheClients()
     QCOMPARE(ui.flow().step(), TraceFlow::Step::Idle);
     keepTracePictures(ui.window, QStringLiteral("clients-before"), { { 1280, 720 } });
 
-    ui.button(ui.page(), "findClients").click();
-    QVERIFY(ui.consent(ui.page()));
+    ui.button(ui.window, "findClients").click();
+    QVERIFY(ui.consent());
     const auto clients = [&ui] {
         QStringList names;
         for (const QTreeWidget* table : ui.page().findChildren<QTreeWidget*>(QStringLiteral("clientRows"))) {
@@ -249,10 +255,9 @@ void TracePanelTest::oneButtonFindsTheClients()
         return names.join(u'\n');
     };
     QTRY_VERIFY_WITH_TIMEOUT(clients().contains(u"<b>billing</b>"), tracePatience);
-    QVERIFY(ui.cancel(ui.page()));
+    QVERIFY(ui.cancel());
     QVERIFY2(!clients().contains(u"shipping"), qPrintable(clients()));
     QVERIFY(!visibleText(ui.page()).contains(u"Clients of lock:invoices"));
-    QVERIFY(ui.button(ui.page(), "findClients").text().contains(u"again"));
 
     Presentation::instance().setOn(true);
     QVERIFY2(clients().startsWith(u"client ") && !clients().contains(u"billing"), qPrintable(clients()));
@@ -266,27 +271,27 @@ void TracePanelTest::needsConsentAndAnOverride()
     ui.propose();
     QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
     QVERIFY(!ui.flow().request().scope.key);
-    QCOMPARE(ui.page().findChild<QSpinBox*>()->value(), 10);
-    QVERIFY(visibleText(ui.page()).contains(u"commands/s") && visibleText(ui.page()).contains(u"memory free"));
-    auto* force = ui.page().findChild<QCheckBox*>();
+    QCOMPARE(ui.question().findChild<QSpinBox*>()->value(), 10);
+    QVERIFY(visibleText(ui.question()).contains(u"commands/s") && visibleText(ui.question()).contains(u"memory free"));
+    auto* force = ui.question().findChild<QCheckBox*>();
     QVERIFY(!force->isVisible());
-    ui.button(ui.page(), "cancelTrace").click();
+    ui.button(ui.question(), "cancelTrace").click();
     QCOMPARE(ui.flow().step(), TraceFlow::Step::Idle);
 
     ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
     ui.propose();
     QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
-    QVERIFY(force->isVisible() && !ui.button(ui.page(), "startTrace").isEnabled());
-    keepTracePictures(ui.page(), QStringLiteral("trace-consent"), { { 1024, 640 } });
+    QVERIFY(force->isVisible() && !ui.button(ui.question(), "startTrace").isEnabled());
+    keepTracePictures(ui.window, QStringLiteral("trace-consent"), { { 1024, 640 } });
     ui.flow().start(false);
     QCOMPARE(ui.flow().step(), TraceFlow::Step::AwaitingConsent);
     force->click();
-    ui.page().findChild<QSpinBox*>()->setValue(1);
+    ui.question().findChild<QSpinBox*>()->setValue(1);
     QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
     QVERIFY(!force->isChecked());
     QCOMPARE(ui.fixture.monitorCalls(), 0);
     force->click();
-    ui.button(ui.page(), "startTrace").click();
+    ui.button(ui.question(), "startTrace").click();
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.flow().report());
     QCOMPARE(ui.fixture.monitorCalls(), 1);
 }
@@ -302,11 +307,11 @@ void TracePanelTest::warnsThatAFullCacheEvictsLocks()
 
     // A click during the load check is no consent to a warning that was not on screen.
     ui.propose();
-    QPushButton& start = ui.button(ui.page(), "startTrace");
+    QPushButton& start = ui.button(ui.question(), "startTrace");
     start.click();
     QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
-    QVERIFY(visibleText(ui.page()).contains(u"including held locks") && !ui.flow().offersForce());
-    keepTracePictures(ui.page(), QStringLiteral("trace-eviction"), { { 1280, 720 } });
+    QVERIFY(visibleText(ui.question()).contains(u"including held locks") && !ui.flow().offersForce());
+    keepTracePictures(ui.window, QStringLiteral("trace-eviction"), { { 1280, 720 } });
     QCOMPARE(ui.fixture.monitorCalls(), 0);
 
     start.click();
@@ -320,26 +325,26 @@ void TracePanelTest::aClickWaitsForTheLoadCheck()
     TracedWindow ui;
     QVERIFY(ui.open());
     ui.propose();
-    QPushButton& start = ui.button(ui.page(), "startTrace");
+    QPushButton& start = ui.button(ui.question(), "startTrace");
     const auto editAndClick = [&](const QString& seconds) {
-        auto* duration = ui.page().findChild<QSpinBox*>();
+        auto* duration = ui.question().findChild<QSpinBox*>();
         duration->selectAll();
         QTest::keyClicks(duration, seconds);
         start.click();
         return ui.flow().step() == Step::Measuring && start.text().startsWith(u"Checking");
     };
     QVERIFY(ui.reaches(Step::AwaitingConsent) && editAndClick(u"100"_s));
-    ui.button(ui.page(), "cancelTrace").click();
+    ui.button(ui.question(), "cancelTrace").click();
     ui.propose();
     QVERIFY(ui.reaches(Step::AwaitingConsent));
 
     // A risk needs a new answer, even if the user has accepted it for another duration.
     ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
-    auto* force = ui.page().findChild<QCheckBox*>();
+    auto* force = ui.question().findChild<QCheckBox*>();
     QVERIFY(editAndClick(u"101"_s) && ui.reaches(Step::AwaitingConsent));
     force->click();
     QVERIFY(editAndClick(u"102"_s));
-    QVERIFY(force->isVisible() && visibleText(ui.page()).contains(u"risky")); // so Start has not moved
+    QVERIFY(force->isVisible() && visibleText(ui.question()).contains(u"risky")); // so Start has not moved
     QVERIFY(ui.reaches(Step::AwaitingConsent) && !start.isEnabled());
     QCOMPARE(ui.fixture.monitorCalls(), 0);
 
@@ -349,20 +354,64 @@ void TracePanelTest::aClickWaitsForTheLoadCheck()
     QCOMPARE(ui.flow().request().duration, std::chrono::seconds(120));
 }
 
-void TracePanelTest::theQuestionComesBeforeTheFindings()
+void TracePanelTest::everyEntryDiagnosesWithItsOwnScope()
 {
     TracedWindow ui;
-    ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
-    QVERIFY(ui.open() && ui.select("lock:invoices") && ui.trace(lock));
-    ui.propose();
-    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
-    QWidget* question = ui.page().findChild<TraceConsent*>();
-    const auto fitsTightly = [&] {
-        const int needed = question->heightForWidth(ui.page().width());
-        ui.page().setFixedHeight(question->y() + needed + 20);
-        return question->height() == needed;
+    ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
+    QVERIFY(ui.open() && ui.select("lock:other") && QTest::qWaitForWindowActive(ui.window.window()));
+    const auto asks = [&ui](const QString& question, int seconds) {
+        const bool isAsked = ui.reaches(TraceFlow::Step::AwaitingConsent) && ui.question().isVisible()
+            && visibleText(ui.question()).contains(question) && ui.button(ui.question(), "startTrace").hasFocus()
+            && ui.flow().request().duration == std::chrono::seconds(seconds);
+        ui.button(ui.question(), "cancelTrace").click();
+        return isAsked;
     };
-    QVERIFY(ui.waitUntil(fitsTightly));
+    for (const auto& [id, key] :
+        { std::pair(ActionId::Trace, Qt::Key_F6), std::pair(ActionId::Diagnose, Qt::Key_F7) }) {
+        QVERIFY(actionTitle(ui.window.registry().action(id)).startsWith(u"Diagnose"));
+        QCOMPARE(ui.window.registry().action(id)->shortcut(), QKeySequence(key));
+    }
+
+    ui.trigger(ActionId::Trace);
+    QVERIFY(asks(u"Diagnose lock:other?"_s, 10));
+    buttonIn(*ui.window.findChild<StoryPage*>(), u"Diagnose"_s)->click();
+    QVERIFY(asks(u"Diagnose lock:other?"_s, 10));
+    ui.trigger(ActionId::Diagnose);
+    QVERIFY(asks(u"Diagnose all locks?"_s, 70));
+
+    QCOMPARE(ui.window.findChildren<TraceConsent*>().size(), 1);
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+}
+
+void TracePanelTest::aDiagnosisMovesNoButtonOfThePage()
+{
+    TracedWindow ui;
+    ui.host.shell.resize(1280, 720);
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open() && ui.select("lock:invoices") && ui.trace(lock));
+    const auto* page = ui.window.findChild<StoryPage*>();
+    const auto placeOf = [page](const QWidget* part) { return part->mapTo(page, QPoint()); };
+    const auto buttons = [&] {
+        for (int level = 0; level < 10; ++level)
+            QCoreApplication::processEvents(); // each nested layout posts its own request
+        return QList { placeOf(&ui.button(*page, "findClients")), placeOf(page->findChild<QTabBar*>()),
+            placeOf(page->currentHold()->findChild<LockActionBar*>()) };
+    };
+    const QList<QPoint> before = buttons();
+    const QWidget* table = page->findChild<QTreeWidget*>(u"clientRows"_s);
+    const QPoint tableBefore = placeOf(table);
+
+    ui.button(*page, "findClients").click();
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QCOMPARE(buttons(), before);
+    QCOMPARE(placeOf(table), tableBefore);
+
+    // The lanes, the sentence and the card change with the results.
+    QVERIFY(ui.consent());
+    QVERIFY(ui.waitUntil([&] { return buttons() != before || visibleText(ui.page()).contains(u"Tracing, 2 of"); }));
+    QCOMPARE(buttons(), before);
+    QVERIFY(ui.cancel());
+    QCOMPARE(buttons(), before);
 }
 
 void TracePanelTest::showsResultsWhileTheTokenHolds()
@@ -416,8 +465,7 @@ void TracePanelTest::resultsStateTheirOwnScopeAndTime()
     ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
     QVERIFY(ui.open());
     const auto traceBriefly = [&ui] {
-        return ui.consent(ui.page()) && ui.waitUntil([&ui] { return ui.flow().report().has_value(); })
-            && ui.cancel(ui.page());
+        return ui.consent() && ui.waitUntil([&ui] { return ui.flow().report().has_value(); }) && ui.cancel();
     };
     const QDateTime before = QDateTime::currentDateTime();
     ui.propose();
@@ -445,11 +493,11 @@ void TracePanelTest::countsTheProblemsThatItDoesNotShow()
     ui.fixture.client.run({ "CONFIG", "SET", "min-replicas-to-write", "1" }); // a problem that is no trace finding
     QVERIFY(ui.open());
     ui.propose();
-    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(ui.consent());
     QVERIFY(ui.waitUntil([&ui] { return visibleText(ui.page()).contains(u"The Locks page lists 1 more"); }));
     QTRY_VERIFY(visibleText(ui.page()).contains(u"1 problem"));
     QVERIFY(!visibleText(ui.page()).contains(u"Problems: 0"));
-    QVERIFY(ui.cancel(ui.page()));
+    QVERIFY(ui.cancel());
 }
 
 void TracePanelTest::keepsAHolderUntilItsHoldEnds()
@@ -461,7 +509,7 @@ void TracePanelTest::keepsAHolderUntilItsHoldEnds()
     lock.stop();
     // The holder is silent during the second trace.
     ui.propose();
-    QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored() && ui.cancel(ui.page()));
+    QVERIFY(ui.consent() && ui.fixture.waitUntilMonitored() && ui.cancel());
     QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(u"billing (" + lock.holder.address() + u')'));
     // Some libraries use the same token for every hold.
     ui.fixture.client.run({ "DEL", "lock:a" });
@@ -480,13 +528,12 @@ void TracePanelTest::theReleaseDialogFollowsTheOnlyDiagnoseCommand()
     ForceReleaseDialog& dialog = *ui.window.forceRelease()->dialog();
     dialog.findChild<QAbstractButton*>(QStringLiteral("moreOptions"))->click();
     ui.propose();
-    for (const QAbstractButton* button : ui.window.findChildren<QAbstractButton*>())
-        QVERIFY(!button->text().contains(u"Diagnose") || button->objectName() == u"diagnoseTool");
-    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(!buttonIn(dialog, u"Diagnose"_s));
+    QVERIFY(ui.consent());
     QTRY_VERIFY_WITH_TIMEOUT(visibleText(dialog).contains(u"billing (" + lock.holder.address() + u')'), tracePatience);
     keepTracePictures(dialog, QStringLiteral("trace-release"), { { 720, 600 } });
     dialog.reject();
-    QVERIFY(ui.cancel(ui.page()));
+    QVERIFY(ui.cancel());
 }
 
 void TracePanelTest::stopsOnRequestAndWithTheConnection()
@@ -495,12 +542,12 @@ void TracePanelTest::stopsOnRequestAndWithTheConnection()
     const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
     QVERIFY(ui.open());
     ui.propose();
-    QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored());
-    ui.button(ui.page(), "cancelTrace").click();
+    QVERIFY(ui.consent() && ui.fixture.waitUntilMonitored());
+    ui.button(ui.window, "stopPageTrace").click();
     QVERIFY(ui.fixture.waitUntilMonitored(false) && ui.reaches(TraceFlow::Step::Idle));
 
     ui.propose();
-    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(ui.consent());
     QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     // The other server has a lock with the same key and token.
     ui.fixture.cli.ask({ "SET", "lock:invoices", ContendedLock::token, "PX", "300000" });
@@ -529,11 +576,11 @@ void TracePanelTest::hidesResultsInPresentationModeAndHistory()
     QVERIFY(showsHolder());
 
     ui.propose();
-    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(ui.consent());
     QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     Presentation::instance().setOn(true);
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.fixture.waitUntilMonitored(false));
-    QVERIFY(!showsHolder() && !action->isEnabled() && !ui.button(ui.page(), "findClients").isEnabled());
+    QVERIFY(!showsHolder() && !action->isEnabled() && !ui.button(ui.window, "findClients").isEnabled());
     QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
     QVERIFY(std::ranges::any_of(ui.window.findChildren<QLabel*>(),
         [](const QLabel* label) { return label->text() == u"The running trace was stopped."; }));
@@ -550,11 +597,12 @@ void TracePanelTest::followsTheCommandsOfALock()
     qobject_cast<QTabWidget*>(list->parentWidget()->parentWidget())->setCurrentWidget(list);
     QVERIFY(list->isVisible() && ui.flow().step() == TraceFlow::Step::Idle);
 
-    ui.button(*list, "followCommands").click();
+    ui.button(ui.window, "findClients").click();
+    QVERIFY(list->isVisible());
     QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
     QCOMPARE(ui.fixture.monitorCalls(), 0);
     keepTracePictures(*ui.window.window(), QStringLiteral("commands-consent"), { { 1280, 720 } });
-    QVERIFY(ui.consent(*list));
+    QVERIFY(ui.consent());
 
     const auto* rows = list->findChild<QTreeWidget*>();
     const auto has = [rows](const QString& text, int column) {
@@ -577,11 +625,11 @@ void TracePanelTest::namesSavesAndOffersKeys()
     ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
     QVERIFY(ui.open());
     ui.propose();
-    QVERIFY(ui.consent(ui.page()));
+    QVERIFY(ui.consent());
     QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     // This token identifies no hold, so only an unchanged TTL connects the trace with the row that appears later.
     lock.stop();
-    QVERIFY(ui.cancel(ui.page()));
+    QVERIFY(ui.cancel());
     const auto* message = ui.page().findChild<MessageStrip*>(QStringLiteral("traceMessage"));
     const QString hosts = ui.fixture.cli.path(QStringLiteral("hosts"));
     QVERIFY(saveFile(hosts, "not-an-address billing-7d9f\n"));
@@ -621,10 +669,10 @@ void TracePanelTest::drawsTheSandboxDeadlock()
     ui.propose();
     // A screenshot needs a complete trace of the default duration.
     if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR")) {
-        QVERIFY(ui.consent(ui.page()));
+        QVERIFY(ui.consent());
     } else {
         QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
-        ui.button(ui.page(), "startTrace").click();
+        ui.button(ui.question(), "startTrace").click();
         QVERIFY(ui.reaches(TraceFlow::Step::Idle));
     }
     const auto graph = [&ui] { return ui.page().findChild<DeadlockGraph*>(); };
