@@ -335,7 +335,7 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
     QList<NextStep> steps;
     if (mayAdviseTrace(problem, target)) {
         steps.append(
-            stepWithAction(StepAction::Diagnose, StepText::tr("Trace the lock to identify its holder and waiters."),
+            stepWithAction(StepAction::Diagnose, StepText::tr("Diagnose the lock to identify its holder and waiters."),
                 SuggestedCommand("diagnose").key(firstKeyOf(problem)).database(problem.database).text(target)));
     }
     const auto hasJob = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Found; };

@@ -26,7 +26,7 @@ QString stepButtonText(StepAction action)
 {
     switch (action) {
     case StepAction::Diagnose:
-        return StepBox::tr("Find holders and waiters…");
+        return StepBox::tr("Diagnose…");
     case StepAction::CheckServer:
         return StepBox::tr("Check the server");
     case StepAction::TestLock:

@@ -203,7 +203,7 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
                 : QString() };
     }
 
-    CardStep step { CardWords::tr("Trace the lock to see whether its holder is active and who is waiting."),
+    CardStep step { CardWords::tr("Diagnose the lock to see whether its holder is active and who is waiting."),
         StepAction::Diagnose };
     if (context.disclosure != Disclosure::Nothing)
         step.command = SuggestedCommand("diagnose").key(lock.key).database(lock.database).text(context.target);

@@ -334,8 +334,8 @@ void WindowCardTest::eachStepButtonOpensItsPage()
     QVERIFY(click(StepAction::CheckServer, u"Check the server"_s));
     QCOMPARE(tab.pages().current(), ActionId::ShowServer);
 
-    QVERIFY(click(StepAction::Diagnose, u"Find holders and waiters…"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(tab, u"Start trace"_s), patience);
+    QVERIFY(click(StepAction::Diagnose, u"Diagnose…"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(tab, u"Start"_s), patience);
     QTRY_VERIFY_WITH_TIMEOUT(allText(*live->part<StoryPage>()).contains(QString::fromLatin1(stuckKey(0))), patience);
 
     QVERIFY(click(StepAction::TestLock, u"Test this lock"_s));

@@ -137,7 +137,7 @@ void LockSummaryTest::theAdviceFits()
 
 void LockSummaryTest::unknownNeverReadsAsHealthy()
 {
-    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Trace the lock"));
+    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Diagnose the lock"));
     LockRecord unconfirmed = renewed(0);
     unconfirmed.state = LockState::Stale;
     QVERIFY(lockAdvice(unconfirmed, m_now).startsWith(u"This is the last known state"));
@@ -147,7 +147,7 @@ void LockSummaryTest::unknownNeverReadsAsHealthy()
     LockRecord renewedOnce = lock();
     renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
     QCOMPARE(lockAdvice(renewedOnce, m_now + 500ms), QString());
-    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Trace the lock"));
+    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Diagnose the lock"));
 }
 
 void LockSummaryTest::showsTheHolder()

@@ -187,21 +187,21 @@ void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && answerOf(*m_tab)->isVisible(), patience);
     clickLine(problemRowOf(*m_tab, key));
     const auto advice = [this] { return visibleText(*m_tab->details()); };
-    QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Trace the lock"), qPrintable(advice()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Diagnose the lock"), qPrintable(advice()), patience);
 
     TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
     flow.prepare(QByteArray(key), { 0 });
     QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
     flow.start(true);
     QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::Idle, patience);
-    QTRY_VERIFY2_WITH_TIMEOUT(!advice().contains(u"Trace the lock"), qPrintable(advice()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(!advice().contains(u"Diagnose the lock"), qPrintable(advice()), patience);
     QVERIFY2(advice().contains(u"Check whether the holder is still running"), qPrintable(advice()));
 
     sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
     QTRY_VERIFY2_WITH_TIMEOUT(
         visibleText(*m_tab).contains(u"Check whether the holder is still running") && m_window->visible("currentHold"),
         qPrintable(visibleText(*m_tab)), patience);
-    QVERIFY2(!visibleText(*m_tab).contains(u"Trace the lock"), qPrintable(visibleText(*m_tab)));
+    QVERIFY2(!visibleText(*m_tab).contains(u"Diagnose the lock"), qPrintable(visibleText(*m_tab)));
 }
 
 QTEST_MAIN(WindowFactsTest)
