@@ -112,6 +112,7 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     m_pages->addWidget(result);
     m_compare->setContentsMargins(labPageMargins);
     m_pages->addWidget(makeScrollable(m_compare));
+    m_message->setClosable(true);
     addParts(flushLayout<QVBoxLayout>(this, 0), { buildControls(), m_message, { m_pages, 1 } });
     wire();
     m_setup->restore(m_settings.bytes(Setting::StressLab));
