@@ -30,6 +30,14 @@ bool yieldsToBlocking(Rule rule, const rules::Hold& hold)
     return restsOnAge && hold.keepsClientsOut() && rules::noHandover(hold);
 }
 
+/// A deadlock explains the age of its holds. Once it is broken, their holders need time to finish their work.
+bool isExcusedByDeadlock(Rule rule, const rules::Hold& hold)
+{
+    const SteadyTime brokenAt = hold.evidence().deadlockBrokenAt;
+    const bool restsOnAge = rule == Rule::NoHandover || rule == Rule::NoTtl || rule == Rule::LongerThanPeers;
+    return restsOnAge && brokenAt != unknownTime && hold.now < brokenAt + threshold::blockingHold;
+}
+
 /// Every rule runs. The problem finder reports the findings of a trace whether or not they come first here.
 std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
 {
@@ -39,7 +47,8 @@ std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
     std::optional<RuleFinding> first;
     for (const rules::HoldRule rule : rules::holdRules) {
         const std::optional<RuleFinding> found = rule(hold);
-        if (found && !yieldsToBlocking(found->rule, hold) && (!first || rank(*found) < rank(*first)))
+        const bool applies = found && !yieldsToBlocking(found->rule, hold) && !isExcusedByDeadlock(found->rule, hold);
+        if (applies && (!first || rank(*found) < rank(*first)))
             first = found;
     }
     return first;

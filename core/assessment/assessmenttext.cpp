@@ -80,25 +80,89 @@ QString missingJobText()
     return AssessmentText::tr("The job that holds the lock is not queued, scheduled, retrying or running.");
 }
 
-QString waiterCountText(const Assessment& verdict)
+struct RuleWording {
+    Rule rule;
+    const char* present;
+    const char* past = present;
+};
+
+/// The rules whose phrases have no measurements.
+constexpr std::array ruleWordings {
+    RuleWording { Rule::WaitCycle, QT_TRANSLATE_NOOP("lockscope::Assessment", "the holders are waiting for each other"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the holders waited for each other") },
+    RuleWording { Rule::WorkOutlastsTtl, QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock expires during the work"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock expired during the work") },
+    RuleWording { Rule::RepeatedExpiry,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "holds repeatedly expire instead of being released"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "holds repeatedly expired instead of being released") },
+    RuleWording { Rule::DroppedByServer,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the server dropped the lock while it was held") },
+    RuleWording { Rule::LostLock,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the hold ended while its holder still relied on it") },
+    RuleWording { Rule::LeaderExpired,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the leader stopped renewing, and its lock expired") },
+    RuleWording { Rule::WritesRefused,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the server refuses writes, so no lock can be acquired"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the server refused writes, so no lock could be acquired") },
+    RuleWording { Rule::CommandErrors, QT_TRANSLATE_NOOP("lockscope::Assessment", "commands keep failing"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "commands kept failing") },
+    RuleWording { Rule::RepeatedRun,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the scheduled job may have run more than once") },
+    RuleWording { Rule::NeverReleased,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "holds keep expiring, and no release was seen"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "holds kept expiring, and no release was seen") },
+    RuleWording { Rule::WaitersOnFreeLock,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "clients wait although the lock is free"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "clients waited although the lock was free") },
+    RuleWording { Rule::NoFreePermit,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "clients wait for a permit, and no holder returns one"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "clients waited for a permit, and no holder returned one") },
+    RuleWording { Rule::InvalidTtl,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "acquisitions fail because their TTL is invalid"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "acquisitions failed because their TTL was invalid") },
+    RuleWording { Rule::RefusingKey,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the key keeps clients out, and may be a stuck lock"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the key kept clients out, and may have been a stuck lock") },
+    RuleWording { Rule::Saturated,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock is nearly always held, and most attempts are refused"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock was nearly always held, and most attempts were refused") },
+    RuleWording { Rule::LongWaits,
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock changes hands, but clients wait long"),
+        QT_TRANSLATE_NOOP("lockscope::Assessment", "the lock changed hands, but clients waited long") },
+};
+
+QString pastWaiterCountText(const Assessment& verdict)
 {
     if (verdict.waiters <= 0)
-        return AssessmentText::tr("clients are probably waiting");
+        return AssessmentText::tr("clients were probably waiting");
+    return verdict.isWaiterCountExact
+        ? AssessmentText::tr("%n clients were waiting", nullptr, verdict.waiters)
+        : AssessmentText::tr("at least %n clients were waiting", nullptr, verdict.waiters);
+}
+
+QString waiterCountText(const Assessment& verdict, Tense tense)
+{
     // The count includes earlier traces, so it can exceed that of the fact sheet and of the table of groups.
-    if (verdict.isOnlyRefused())
+    if (verdict.waiters > 0 && verdict.isOnlyRefused())
         return AssessmentText::tr("at least %n attempts refused during the hold", nullptr,
             pluralCount(std::max<qint64>(verdict.refusals, 1)));
+    if (tense == Tense::Past)
+        return pastWaiterCountText(verdict);
+
+    // The hold continues, but its waiters may have left since a trace counted them.
+    if (verdict.evidenceAge.count() > 0) {
+        return AssessmentText::tr("%1 %2 ago", "waiters and a time span")
+            .arg(pastWaiterCountText(verdict), evidenceAgeText(verdict.evidenceAge));
+    }
+
+    if (verdict.waiters <= 0)
+        return AssessmentText::tr("clients are probably waiting");
     return verdict.isWaiterCountExact ? AssessmentText::tr("%n clients waiting", nullptr, verdict.waiters)
                                       : AssessmentText::tr("at least %n clients waiting", nullptr, verdict.waiters);
 }
 
-QString causeWithWaiters(const QString& cause, const Assessment& verdict)
-{
-    return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict)) : cause;
-}
-
 /// Empty unless the key keeps clients out although nobody holds the lock.
-QString causeWithoutHolder(const Assessment& verdict)
+QString causeWithoutHolder(const Assessment& verdict, Tense tense)
 {
     if (verdict.problem != ProblemKind::Blocking && verdict.problem != ProblemKind::Abandoned)
         return {};
@@ -106,37 +170,37 @@ QString causeWithoutHolder(const Assessment& verdict)
         return dataCollisionPhrase();
     if (!verdict.isQueue)
         return {};
-    return AssessmentText::tr("the lock is free, but its queue has not moved for at least %1")
+    return (tense == Tense::Past ? AssessmentText::tr("the lock was free, but its queue did not move for at least %1")
+                                 : AssessmentText::tr("the lock is free, but its queue has not moved for at least %1"))
         .arg(evidenceAgeText(verdict.heldFor));
 }
 
-QString rulePhrase(const Assessment& verdict)
+QString rulePhrase(const Assessment& verdict, Tense tense)
 {
+    const bool isPast = tense == Tense::Past;
     const QString quiet = evidenceAgeText(verdict.quietFor);
     const QString held = evidenceAgeText(verdict.heldFor);
-    const auto withWaiters = [&verdict](const QString& cause) { return causeWithWaiters(cause, verdict); };
-    if (const QString cause = causeWithoutHolder(verdict); !cause.isEmpty())
+    const auto withWaiters = [&](const QString& cause) {
+        return verdict.isContended
+            ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict, tense))
+            : cause;
+    };
+    if (const QString cause = causeWithoutHolder(verdict, tense); !cause.isEmpty())
         return withWaiters(cause);
 
     switch (verdict.rule) {
     case Rule::WaitCycle:
-        if (verdict.finding && verdict.finding->cycle.size() == 1)
-            return AssessmentText::tr("the holder is waiting for its own lock");
-        return AssessmentText::tr("the holders are waiting for each other");
-    case Rule::WorkOutlastsTtl:
-        return AssessmentText::tr("the lock expires during the work");
-    case Rule::RepeatedExpiry:
-        return AssessmentText::tr("holds repeatedly expire instead of being released");
-    case Rule::DroppedByServer:
-        return AssessmentText::tr("the server dropped the lock while it was held");
-    case Rule::LostLock:
-        return AssessmentText::tr("the hold ended while its holder still relied on it");
-    case Rule::LeaderExpired:
-        return AssessmentText::tr("the leader stopped renewing, and its lock expired");
+        if (!verdict.finding || verdict.finding->cycle.size() != 1)
+            break;
+        return isPast ? AssessmentText::tr("the holder waited for its own lock")
+                      : AssessmentText::tr("the holder is waiting for its own lock");
     case Rule::HolderGone:
-        return withWaiters(AssessmentText::tr("the holder is gone"));
+        return withWaiters(
+            isPast ? AssessmentText::tr("the holder was gone") : AssessmentText::tr("the holder is gone"));
     case Rule::RenewalsStopped:
-        return withWaiters(AssessmentText::tr("renewals stopped at least %1 ago").arg(quiet));
+        return withWaiters((isPast ? AssessmentText::tr("the lock was not renewed for at least %1")
+                                   : AssessmentText::tr("renewals stopped at least %1 ago"))
+                               .arg(quiet));
     case Rule::NoTtl:
         return withWaiters(AssessmentText::tr("held for at least %1 with no TTL and no activity").arg(held));
     case Rule::LongerThanPeers:
@@ -144,30 +208,14 @@ QString rulePhrase(const Assessment& verdict)
             return AssessmentText::tr("held much longer than similar locks, for at least %1").arg(quiet);
         return AssessmentText::tr("held much longer than similar locks, no renewal for at least %1").arg(quiet);
     case Rule::NoHandover:
-        return AssessmentText::tr("%1, same holder for at least %2").arg(waiterCountText(verdict), held);
-    case Rule::WritesRefused:
-        return AssessmentText::tr("the server refuses writes, so no lock can be acquired");
-    case Rule::CommandErrors:
-        return AssessmentText::tr("commands keep failing");
-    case Rule::RepeatedRun:
-        return AssessmentText::tr("the scheduled job may have run more than once");
-    case Rule::NeverReleased:
-        return AssessmentText::tr("holds keep expiring, and no release was seen");
-    case Rule::WaitersOnFreeLock:
-        return AssessmentText::tr("clients wait although the lock is free");
-    case Rule::NoFreePermit:
-        return AssessmentText::tr("clients wait for a permit, and no holder returns one");
-    case Rule::InvalidTtl:
-        return AssessmentText::tr("acquisitions fail because their TTL is invalid");
-    case Rule::RefusingKey:
-        return AssessmentText::tr("the key keeps clients out, and may be a stuck lock");
-    case Rule::Saturated:
-        return AssessmentText::tr("the lock is nearly always held, and most attempts are refused");
-    case Rule::LongWaits:
-        return AssessmentText::tr("the lock changes hands, but clients wait long");
-    case Rule::Misuse:
+        return AssessmentText::tr("%1, same holder for at least %2").arg(waiterCountText(verdict, tense), held);
+    default:
         break;
     }
+
+    if (const auto wording = std::ranges::find(ruleWordings, verdict.rule, &RuleWording::rule);
+        wording != ruleWordings.end())
+        return AssessmentText::tr(isPast ? wording->past : wording->present);
     return verdict.finding ? traceKindTitle(verdict.finding->kind) : QString();
 }
 
@@ -184,12 +232,14 @@ QByteArray hostOfAllClients(const HoldEvidence& evidence)
     return isShared ? hostOf(holder) : QByteArray();
 }
 
-/// 0 if the verdict rests on the current observation.
+/// 0 if the verdict rests on the current observation. The phrase of a stuck hold dates its waiters by itself.
 Milliseconds ageOfVerdict(const Assessment& verdict)
 {
     if (verdict.finding)
         return verdict.findingAge > threshold::currentEvidence ? verdict.findingAge : Milliseconds(0);
-    return verdict.isContended || verdict.rule == Rule::InvalidTtl ? verdict.evidenceAge : Milliseconds(0);
+    const bool isOfStuckHold = verdict.rule >= Rule::HolderGone && verdict.rule <= Rule::NoHandover;
+    const bool restsOnTrace = (verdict.isContended && !isOfStuckHold) || verdict.rule == Rule::InvalidTtl;
+    return restsOnTrace ? verdict.evidenceAge : Milliseconds(0);
 }
 
 } // namespace
@@ -322,9 +372,12 @@ QString waiterCountNumber(qint64 waiters, bool isExact)
     return (isExact ? QString() : QStringLiteral("\u2265")) + QString::number(waiters);
 }
 
-QString problemPhrase(const Assessment& verdict)
+QString problemPhrase(const Assessment& verdict, Tense tense)
 {
-    return verdict.problem ? withEvidenceAge(rulePhrase(verdict), verdict) : QString();
+    // A deadlock lasts for as long as its holds, which the watch still sees.
+    if (ageOfVerdict(verdict).count() > 0 && verdict.rule != Rule::WaitCycle)
+        tense = Tense::Past;
+    return verdict.problem ? withEvidenceAge(rulePhrase(verdict, tense), verdict) : QString();
 }
 
 QString withEvidenceAge(const QString& phrase, const Assessment& verdict)
@@ -369,13 +422,14 @@ QString expiryStreakText(const ExpiryStreak& streak, FamilyId family)
         .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 
-QString waitCycleText(const QList<DeadlockStep>& cycle)
+QString waitCycleText(const QList<DeadlockStep>& cycle, Tense tense)
 {
+    const QString sentence = tense == Tense::Past ? AssessmentText::tr("%1 held %2 and waited for %3.")
+                                                  : AssessmentText::tr("%1 holds %2 and waits for %3.");
     QStringList sentences;
     for (const DeadlockStep& step : cycle) {
-        sentences += AssessmentText::tr("%1 holds %2 and waits for %3.")
-                         .arg(clientNameText(step.client), displayText(step.holds, widestClientName),
-                             displayText(step.waitsFor, widestClientName));
+        sentences += sentence.arg(clientNameText(step.client), displayText(step.holds, widestClientName),
+            displayText(step.waitsFor, widestClientName));
     }
     return sentences.join(u' ');
 }
@@ -394,12 +448,18 @@ QString storedFindingText(const TraceFinding& finding)
     return sentences.join(u' ');
 }
 
+QString withTraceAge(const QString& sentences, Milliseconds age)
+{
+    if (age <= threshold::currentEvidence || sentences.isEmpty())
+        return sentences;
+    return sentences + u' ' + AssessmentText::tr("An earlier trace observed this %1 ago.").arg(evidenceAgeText(age));
+}
+
 QString findingText(const TraceFinding& finding, SteadyTime now)
 {
-    if (finding.seenAt == unknownTime || now - finding.seenAt <= threshold::currentEvidence)
+    if (finding.seenAt == unknownTime)
         return finding.evidence;
-    return finding.evidence + u' '
-        + AssessmentText::tr("An earlier trace observed this %1 ago.").arg(evidenceAgo(finding.seenAt, now));
+    return withTraceAge(finding.evidence, std::chrono::duration_cast<Milliseconds>(now - finding.seenAt));
 }
 
 QString sharedAddressText(const LockRecord& record)

@@ -9,6 +9,9 @@
 
 namespace lockscope {
 
+/// Past is for a problem that has ended.
+enum class Tense : quint8 { Present, Past };
+
 /// `Deadlock`, `Blocking`, `Lease too short`, `Abandoned`, `Misuse`
 [[nodiscard]] QString problemKindTitle(ProblemKind kind);
 /// `4 s`, `14 m 05 s`. Whole seconds, so that a line that is refreshed often stays readable.
@@ -27,7 +30,8 @@ namespace lockscope {
 /// Answers "Waiting": the number and the first names. Empty if the number is unknown and nothing suggests waiters.
 [[nodiscard]] QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyTime now);
 /// A phrase for one line, such as `5 clients waiting, no handover for at least 14 m 05 s`. Empty without a problem.
-[[nodiscard]] QString problemPhrase(const Assessment& verdict);
+/// What only an earlier trace saw is always in the past tense, with its age.
+[[nodiscard]] QString problemPhrase(const Assessment& verdict, Tense tense = Tense::Present);
 /// The evidence about the lock other than its liveness and waiters, each item as complete sentences: findings,
 /// suspicions, assumptions, and the age of the trace.
 [[nodiscard]] QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, SteadyTime now);
@@ -36,7 +40,7 @@ namespace lockscope {
 [[nodiscard]] QString waiterCountNumber(qint64 waiters, bool isExact);
 /// `phrase`, followed by the age of the verdict's evidence if an earlier observation supplied it.
 [[nodiscard]] QString withEvidenceAge(const QString& phrase, const Assessment& verdict);
-[[nodiscard]] QString waitCycleText(const QList<DeadlockStep>& cycle);
+[[nodiscard]] QString waitCycleText(const QList<DeadlockStep>& cycle, Tense tense = Tense::Present);
 /// Names the cause if HoldFacts::holdsData is set.
 [[nodiscard]] QString dataCollisionPhrase();
 /// Explains HoldFacts::isPresumed.
@@ -45,6 +49,8 @@ namespace lockscope {
 [[nodiscard]] QString expiryStreakText(const ExpiryStreak& streak, FamilyId family);
 /// Describes a finding from its values, because a stored finding has no text.
 [[nodiscard]] QString storedFindingText(const TraceFinding& finding);
+/// `sentences`, followed by the age of the trace that they describe if that trace has ended.
+[[nodiscard]] QString withTraceAge(const QString& sentences, Milliseconds age);
 /// The finding's evidence, followed by its age if the trace has ended.
 [[nodiscard]] QString findingText(const TraceFinding& finding, SteadyTime now);
 

@@ -36,6 +36,7 @@ HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
     holder.renewalInterval = hold.renewalInterval;
     holder.observedUntil = hold.observedUntil;
     holder.heldSince = heldSince;
+    holder.deadlockBrokenAt = hold.deadlockBrokenAt;
     holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
     holder.deadlineError = hold.deadlineError;
     return holder;

@@ -158,6 +158,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("deadline_error_ms", hold.deadlineError);
     field("traced_until", hold.tracedUntil);
     field("findings", hold.findings);
+    field("deadlock_broken_at", hold.deadlockBrokenAt);
 }
 
 class EvidenceWriter {

@@ -120,29 +120,44 @@ void EvidenceLedger::touch(const LockPlace& place, Tracked& entry)
     ++m_changes;
 }
 
-void EvidenceLedger::endHold(const LockPlace& place)
+void EvidenceLedger::endHold(const LockPlace& place, SteadyTime endedAt)
 {
     const auto entry = m_entries.find(place);
     if (entry == m_entries.end() || entry->tokenIds.isEmpty())
         return;
+
+    const bool isFollowed
+        = entry->id.isValid() || (m_trace.startedMs != 0 && entry->traceStartedMs == m_trace.startedMs);
+    if (endedAt == unknownTime)
+        endedAt = isFollowed ? m_clock.now() : entry->hold.observedUntil;
+
     m_listed.remove(std::exchange(entry->id, {}));
     entry->tokenIds.clear();
     entry->ofTrace.reset();
     entry->beforeTrace.reset();
     touch(place, *entry);
-    for (const TraceFinding& deadlock : std::exchange(entry->hold.findings, {})) {
-        for (const QByteArray& key : deadlock.keys) {
-            const auto other = m_entries.find({ place.first, key });
-            if (other == m_entries.end() || other->hold.findings.isEmpty())
-                continue;
-            other->hold.findings.clear();
-            other->beforeTrace.reset();
-            touch(other.key(), *other);
-        }
+    for (const QList<TraceFinding> deadlocks = std::exchange(entry->hold.findings, {});
+         const TraceFinding& deadlock : deadlocks) {
+        for (const QByteArray& key : deadlock.keys)
+            breakDeadlock({ place.first, key }, endedAt);
     }
 }
 
-void EvidenceLedger::forget(const LockPlace& place) { endHold(place); }
+/// The hold keeps its age and its waiters, so that it is reported if it does not end.
+void EvidenceLedger::breakDeadlock(const LockPlace& place, SteadyTime brokenAt)
+{
+    const auto entry = m_entries.find(place);
+    if (entry == m_entries.end() || entry->tokenIds.isEmpty())
+        return;
+
+    // The report that ends the other hold may already have removed the finding from this one.
+    if (!std::exchange(entry->hold.findings, {}).isEmpty())
+        entry->beforeTrace.reset();
+    entry->hold.deadlockBrokenAt = std::max(entry->hold.deadlockBrokenAt, brokenAt);
+    touch(place, *entry);
+}
+
+void EvidenceLedger::forget(const LockPlace& place) { endHold(place, m_clock.now()); }
 
 void EvidenceLedger::dropFixedMistakes(const ProblemReport& report)
 {
@@ -160,8 +175,9 @@ void EvidenceLedger::dropFixedMistakes(const ProblemReport& report)
     }
 }
 
-void EvidenceLedger::add(const TraceReport& report)
+void EvidenceLedger::add(TraceReport report)
 {
+    m_endings.endHoldsOf(report);
     const qint64 endMs = report.startedMs + report.durationMs;
     const EvidenceMoment end { EvidenceMoment::of(m_clock).steadyOf(endMs), endMs };
     if (end.steady == unknownTime)
@@ -172,7 +188,7 @@ void EvidenceLedger::add(const TraceReport& report)
     // A trace of one key may run on only one of the masters that the watch knows.
     if (m_servers.isEmpty() || !isSameDeployment(report.servers, m_servers))
         setServers(report.servers);
-    for (const TracedLock& lock : report.locks) {
+    for (const TracedLock& lock : std::as_const(report.locks)) {
         if (lock.state == TracedLock::State::Free)
             endHold({ lock.database, lock.key });
         // A trace that ended before it could read the lock does not contradict an earlier one.
@@ -229,6 +245,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     traced.isAgeDoubted = !entry->tokenIds.isEmpty() && entry->hold.isAgeDoubted;
     traced.comparedHolds = entry->tokenIds.isEmpty() ? 0 : entry->hold.comparedHolds;
     traced.ownerSeenAt = entry->tokenIds.isEmpty() ? unknownTime : entry->hold.ownerSeenAt;
+    traced.deadlockBrokenAt = entry->tokenIds.isEmpty() ? unknownTime : entry->hold.deadlockBrokenAt;
     traced.exceededUsualHold = entry->hold.exceededUsualHold;
     if (traced.isStartKnown && entry->tokenIds != lock.tokenIds)
         entry->refused.clear();
@@ -577,22 +594,26 @@ void EvidenceLedger::noteEndings(const LockDelta& delta)
         m_listed.clear();
     }
     const EvidenceMoment now = EvidenceMoment::of(m_clock);
-    const auto endAt = [this](const LockPlace& place, SteadyTime time) {
-        // The trace may already have reported the next hold.
+    const auto endAt = [this](const LockPlace& place, SteadyTime time, bool isTimeExact) {
         const auto entry = m_entries.constFind(place);
-        if (entry != m_entries.cend() && (!entry->hold.isStartKnown || time > entry->hold.heldSince + ledgerSlack))
-            endHold(place);
+        if (entry == m_entries.cend())
+            return;
+
+        // The trace may already have reported the next hold, but not one that began after the trace.
+        const bool isAfterTrace = isTimeExact && !m_trace.isRunning && time > entry->hold.tracedUntil;
+        if (!entry->hold.isStartKnown || time > entry->hold.heldSince + ledgerSlack || isAfterTrace)
+            endHold(place, time);
     };
     for (size_t i = 0; !m_listed.isEmpty() && i < delta.removed.size(); ++i) {
         if (!m_listed.contains(delta.removed[i]))
             continue;
         const LockPlace place = m_listed.take(delta.removed[i]);
         m_entries[place].id = {};
-        endAt(place, now.steady);
+        endAt(place, now.steady, false);
     }
     for (const LockEvent& event : delta.events) {
         if (endsLedgerHold(event.kind))
-            endAt({ event.database, event.key }, now.steadyOf(event.atMs));
+            endAt({ event.database, event.key }, now.steadyOf(event.atMs), true);
     }
 }
 
@@ -607,6 +628,7 @@ void EvidenceLedger::checkStoredDeadlocks(const Finder& find)
         if (std::ranges::all_of(std::as_const(entry->hold.findings).first().keys, isHeld))
             continue;
         entry->hold.findings.clear();
+        entry->hold.deadlockBrokenAt = entry->hold.tracedUntil; // at the earliest
         m_news.insert(place);
     }
 }
@@ -619,6 +641,7 @@ void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
         m_account.take(event);
         m_owners.take(event, now);
     }
+    m_endings.take(delta.events);
     if (!m_entries.isEmpty())
         noteEndings(delta);
     QHash<LockPlace, size_t> positions;

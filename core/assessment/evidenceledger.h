@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/holdidentity.h"
 #include "assessment/ledger/processlabels.h"
+#include "assessment/ledger/watchedendings.h"
 #include "assessment/lockaccount.h"
 #include "assessment/results/owneractivity.h"
 #include "assessment/tracedevidence.h"
@@ -47,7 +48,7 @@ public:
     /// Names the masters, for a record that is read without a watch. Deltas and reports name them too.
     void setServers(const QList<ServerIdentity>& servers);
     /// Adds a live or final report.
-    void add(const TraceReport& report);
+    void add(TraceReport report);
     /// Names the hosts of the clients that are known so far, and notes the holders whose pods are gone.
     void applyNames(const HostNames& names);
     /// Corrects the findings of a report that was just added, where earlier evidence knows more about a holder.
@@ -109,7 +110,9 @@ private:
         const Tracked& entry, const HoldEvidence& presumed, const HoldIdentity& observed) const;
     void stampServers(Tracked& entry) const;
     [[nodiscard]] Tracked* entryFor(const LockPlace& place);
-    void endHold(const LockPlace& place);
+    /// Without `endedAt`, the hold has ended at some time since it was last observed.
+    void endHold(const LockPlace& place, SteadyTime endedAt = unknownTime);
+    void breakDeadlock(const LockPlace& place, SteadyTime brokenAt);
     void touch(const LockPlace& place, Tracked& entry);
 
     struct LatestTrace {
@@ -123,6 +126,7 @@ private:
     QList<ServerIdentity> m_servers;
     LockAccount m_account;
     OwnerActivity m_owners;
+    WatchedEndings m_endings;
     ProcessLabels m_labels;
     SteadyTime m_labelsChangedAt = unknownTime;
     QHash<LockPlace, Tracked> m_entries;

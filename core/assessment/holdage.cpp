@@ -28,7 +28,7 @@ Milliseconds ageFromStart(SteadyTime start, SteadyTime now)
 /// Nothing is known about an unconfirmed lock after its last confirmation.
 SteadyTime endOfKnownAge(const LockRecord& record, SteadyTime now)
 {
-    return record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now;
+    return record.isAgeFrozen() || isKnownOnlyToTrace(record) ? std::min(now, record.verifiedAt) : now;
 }
 
 AgeSource ageSourceOfRecord(const LockRecord& record, HeldBound bound)
@@ -61,7 +61,8 @@ AgeDoubt ageDoubtForRelease(const LockRecord& hold, bool isPolled)
 HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
 {
     const HeldBound bound = record.heldBound(now);
-    HoldAge age { record.heldFor(now), bound, ageSourceOfRecord(record, bound), record.isAgeProven() };
+    HoldAge age { record.heldFor(isKnownOnlyToTrace(record) ? endOfKnownAge(record, now) : now), bound,
+        ageSourceOfRecord(record, bound), record.isAgeProven() };
     age.isLastUse = !age.isProven && age.source == AgeSource::IdleTime && !wasUsedSinceIdleTime(record);
     const HoldEvidence* evidence = record.extras->evidence.get();
     if (!evidence || evidence->isPresumed() || bound != HeldBound::AtLeast)
@@ -142,6 +143,11 @@ Milliseconds timeWithoutHandover(const LockRecord& record, SteadyTime now)
 bool isAgedOnlyByTrace(const LockRecord& record)
 {
     return record.mode != LockMode::Exclusive && record.mode != LockMode::Write && evidenceIn(record).isTraced();
+}
+
+bool isKnownOnlyToTrace(const LockRecord& record)
+{
+    return !record.id.isValid() && !record.hasToken && evidenceIn(record).isTraced();
 }
 
 bool isRewrittenWithoutTtl(const LockRecord& record)

@@ -46,6 +46,8 @@ struct HoldAge {
 [[nodiscard]] Milliseconds timeWithoutHandover(const LockRecord& record, SteadyTime now);
 /// Whether the lock is shared and traced. Its key outlives its holders, so only the trace tells that they stayed.
 [[nodiscard]] bool isAgedOnlyByTrace(const LockRecord& record);
+/// Whether the record is a tracedRecord(). Nothing observes its hold after the trace, so its ages stand still.
+[[nodiscard]] bool isKnownOnlyToTrace(const LockRecord& record);
 /// Whether a key without a TTL has been written again with the same token, which may have begun a new hold.
 [[nodiscard]] bool isRewrittenWithoutTtl(const LockRecord& record);
 /// Whether the age of a lock without a TTL is known only from an earlier reading, which was unproven.

@@ -231,8 +231,12 @@ void countWaiters(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     const bool hasTraceSeenNone = evidence.waiterCount == 0 && tracedFor >= threshold::blockingHold;
     const bool isPolled = !hasTraceSeenNone && ((doubts && doubts->isPolled()) || (isValid && evidence.wasPolled));
     facts.isContended = facts.waiters > 0 || isPolled;
-    if (facts.isContended && facts.waiters == 0)
+    if (facts.isContended && facts.waiters == 0) {
         facts.waiters = -1;
+        // The polling is more recent than the trace that counted nobody.
+        if (doubts && doubts->isPolled())
+            facts.evidenceAge = 0ms;
+    }
     // Polling has continued since the trace. That trace shows that nobody waits only if it was long enough to see one
     // more attempt than it did.
     const bool isPolledSinceTrace
@@ -368,13 +372,16 @@ bool isOwnerActive(const LockRecord& record, SteadyTime now)
 
 HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
 {
+    // The time since a trace is neither part of its hold nor a silence of the holder. It only dates the waiters.
+    const SteadyTime observedUntil = isKnownOnlyToTrace(record) ? std::min(now, record.verifiedAt) : now;
+
     HoldFacts facts;
-    findLastSign(facts, record, now);
-    measureHold(facts, record, now);
-    facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, now);
+    findLastSign(facts, record, observedUntil);
+    measureHold(facts, record, observedUntil);
+    facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, observedUntil);
     facts.expectsNoRenewal = facts.lastSign == unknownTime && record.renewals == 0
         && (!record.hasDeadline() || certainHabitsOf(record).renewal == Renewal::Manual);
-    facts.liveness = livenessOf(facts, record, now);
+    facts.liveness = livenessOf(facts, record, observedUntil);
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
     facts.recentProofAge = recentProofAgeOf(record, now);

@@ -11,6 +11,7 @@
 #include "families/lockrole.h"
 #include "families/publictoken.h"
 #include "families/separatelocks.h"
+#include "locks/jobstate.h"
 
 #include <QCoreApplication>
 
@@ -38,6 +39,35 @@ QString withLatestExpiryText(const QString& phrase, const Problem& problem)
     return text.arg(phrase, wallTimeText(problem.values.lastSeenMs).section(u'.', 0, -2));
 }
 
+/// Empty unless the problem has values that its rule's phrase would omit.
+QString phraseOfValues(const Problem& problem)
+{
+    const PeriodValues& values = problem.values;
+    const bool isPast = problem.hasEnded() || problem.verdict.evidenceAge.count() > 0;
+    if (values.errorCode == "WRONGTYPE") {
+        return isPast ? ProblemText::tr("lock scripts kept failing, because the key held another type of value")
+                      : ProblemText::tr("lock scripts keep failing, because the key holds another type of value");
+    }
+    if (problem.rule == Rule::CommandErrors) {
+        const QString text = isPast ? ProblemText::tr("commands kept failing with %1")
+            : problem.keys.isEmpty()
+            ? ProblemText::tr("commands keep failing with %1")
+            : ProblemText::tr("no release of these locks was seen, and commands keep failing with %1");
+        return text.arg(QString::fromLatin1(values.errorCode));
+    }
+    if (problem.rule == Rule::RefusingKey && problem.verdict.holdsData)
+        return dataCollisionPhrase();
+    if (values.longestHoldMs > 0) {
+        return isPast ? ProblemText::tr("clients waited far longer than the lock was held")
+                      : ProblemText::tr("clients wait far longer than the lock is held");
+    }
+    if (values.isSemaphoreMissing) {
+        return isPast ? ProblemText::tr("clients waited for a semaphore that had no permits")
+                      : ProblemText::tr("clients wait for a semaphore that has no permits");
+    }
+    return {};
+}
+
 QString phraseOfProblem(const Problem& problem)
 {
     if (problem.remembered)
@@ -46,6 +76,9 @@ QString phraseOfProblem(const Problem& problem)
         return ProblemText::tr("an earlier hold expired at %1 instead of being released")
             .arg(wallTimeText(problem.endedAtMs).section(u'.', 0, -2));
     }
+    if (problem.rule == Rule::DroppedByServer)
+        return lossText(problem.values.loss);
+
     Assessment verdict = problem.verdict;
     verdict.problem = problem.kind;
     verdict.rule = problem.rule;
@@ -54,39 +87,30 @@ QString phraseOfProblem(const Problem& problem)
     verdict.isWaiterCountExact = problem.isWaiterCountExact;
     verdict.isContended = problem.isContended;
     verdict.finding = problem.finding ? &*problem.finding : nullptr;
-    if (problem.values.errorCode == "WRONGTYPE")
-        return ProblemText::tr("lock scripts keep failing, because the key holds another type of value");
-    if (problem.rule == Rule::CommandErrors && !problem.keys.isEmpty()) {
-        return ProblemText::tr("no release of these locks was seen, and commands keep failing with %1")
-            .arg(QString::fromLatin1(problem.values.errorCode));
+
+    const QString ofValues = phraseOfValues(problem);
+    if (problem.hasEnded()) {
+        verdict.evidenceAge = verdict.findingAge = Milliseconds(0);
+        return ProblemText::tr("%1; %2", "a problem and its end")
+            .arg(ofValues.isEmpty() ? problemPhrase(verdict, Tense::Past) : ofValues, resolvedPhrase(problem));
     }
-    if (problem.rule == Rule::CommandErrors) {
-        return ProblemText::tr("commands keep failing with %1").arg(QString::fromLatin1(problem.values.errorCode));
-    }
-    if (problem.rule == Rule::RefusingKey && problem.verdict.holdsData)
-        return dataCollisionPhrase();
-    if (problem.values.longestHoldMs > 0)
-        return ProblemText::tr("clients wait far longer than the lock is held");
-    if (problem.values.isSemaphoreMissing)
-        return ProblemText::tr("clients wait for a semaphore that has no permits");
-    if (problem.rule == Rule::DroppedByServer)
-        return lossText(problem.values.loss);
-    if (!problem.hasEnded() && problem.values.lastSeenMs != 0) {
-        // The expiries continue, so the age of the trace is not that of the problem.
-        if (problem.kind == ProblemKind::LeaseTooShort)
-            verdict.findingAge = Milliseconds(0);
-        return withLatestExpiryText(problemPhrase(verdict), problem);
-    }
-    if (!problem.hasEnded())
+    if (!ofValues.isEmpty())
+        return verdict.evidenceAge.count() > 0 ? withEvidenceAge(ofValues, verdict) : ofValues;
+    if (problem.values.lastSeenMs == 0)
         return problemPhrase(verdict);
-    verdict.evidenceAge = verdict.findingAge = Milliseconds(0);
-    if (problem.resolution != Resolution::HoldEnded)
-        return ProblemText::tr("%1; %2", "a problem and its end").arg(problemPhrase(verdict), resolvedPhrase(problem));
-    const QString text = problem.ending == HoldEnd::Expired ? ProblemText::tr("%1; ended when the lock expired")
-        : problem.ending == HoldEnd::Forced                 ? ProblemText::tr("%1; ended by a force-release")
-        : problem.ending == HoldEnd::Unknown                ? ProblemText::tr("%1; has ended")
-                                                            : ProblemText::tr("%1; ended when the lock was released");
-    return text.arg(problemPhrase(verdict));
+
+    // The expiries continue, so the age of the trace is not that of the problem.
+    if (problem.kind == ProblemKind::LeaseTooShort)
+        verdict.findingAge = Milliseconds(0);
+    return withLatestExpiryText(problemPhrase(verdict), problem);
+}
+
+/// A working holder does not touch a lock without a TTL, so only a missing job shows that its work is over.
+bool mayWorkWithoutTtl(const Problem& problem)
+{
+    const auto isJobMissing = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Missing; };
+    return problem.rule == Rule::NoTtl && problem.isAboutCurrentHolds() && !problem.remembered
+        && !problem.verdict.holdsData && !problem.verdict.isQueue && std::ranges::none_of(problem.locks, isJobMissing);
 }
 
 /// The value for a sentence that says "at least", where "less than 1 s" would contradict it.
@@ -226,7 +250,11 @@ QString problemSummary(const Problem& problem)
     return phraseOfProblem(problem);
 }
 
-QString problemPhraseOf(const Problem& problem) { return phraseOfProblem(problem); }
+QString problemPhraseOf(const Problem& problem)
+{
+    const QString phrase = phraseOfProblem(problem);
+    return mayWorkWithoutTtl(problem) ? ProblemText::tr("%1; the holder may still be working").arg(phrase) : phrase;
+}
 
 QString problemHolderText(const Problem& problem, SteadyTime now)
 {
@@ -255,7 +283,12 @@ QString problemHolderText(const Problem& problem, SteadyTime now)
 
 QString decidingEvidence(const Problem& problem, SteadyTime now)
 {
-    return problem.finding ? findingText(*problem.finding, now) : periodEvidence(problem);
+    if (!problem.finding)
+        return withTraceAge(
+            periodEvidence(problem), problem.locks.empty() ? problem.verdict.evidenceAge : Milliseconds(0));
+
+    const bool isBrokenDeadlock = problem.hasEnded() && !problem.finding->cycle.isEmpty();
+    return isBrokenDeadlock ? waitCycleText(problem.finding->cycle, Tense::Past) : findingText(*problem.finding, now);
 }
 
 QStringList problemEvidence(const Problem& problem, SteadyTime now)

@@ -160,6 +160,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     }
     if (later.findings.isEmpty() && later.waiterCount != 0)
         later.findings = earlier.findings;
+    later.deadlockBrokenAt = std::max(later.deadlockBrokenAt, earlier.deadlockBrokenAt);
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
     later.isAgeDoubted = later.isAgeDoubted || earlier.isAgeDoubted;

@@ -79,13 +79,15 @@ void ObservationPeriod::take(const LockDelta& delta)
 {
     m_locks.apply(delta);
     m_log.take(delta);
+    if (m_trace && !delta.events.empty())
+        m_log.endHoldsOf(*m_trace);
     if (m_matcher)
         m_matcher->take(delta);
 }
 
 void ObservationPeriod::take(const TraceReport& report)
 {
-    m_trace = report;
+    m_log.endHoldsOf(m_trace.emplace(report));
     if (m_matcher)
         m_matcher->take(report);
 }

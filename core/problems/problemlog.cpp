@@ -40,6 +40,7 @@ void ProblemLog::take(const LockDelta& delta)
     m_succession.take(delta, m_clock->now());
     m_finder.take(delta);
     m_endedHolds.take(delta);
+    m_endings.take(delta.events);
     m_entries.take(delta);
 }
 

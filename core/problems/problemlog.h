@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/ledger/watchedendings.h"
 #include "assessment/problemfinder.h"
 #include "problems/endedproblems.h"
 #include "problems/incidenttracker.h"
@@ -22,6 +23,9 @@ public:
     void take(const LockDelta& delta);
     /// The latest state of all locks, which can be more recent than the deltas.
     void take(const LockSnapshot& snapshot);
+
+    /// As WatchedEndings::endHoldsOf(). The owner of a trace report calls it before the report is used.
+    void endHoldsOf(TraceReport& trace) const { m_endings.endHoldsOf(trace); }
 
     /// find() and enter(). Call it about once a second. `trace` is the running or latest trace, or null.
     [[nodiscard]] ProblemReport update(const TraceReport* trace) { return update(trace, now()); }
@@ -47,6 +51,7 @@ private:
     const Clock* m_clock;
     ProblemFinder m_finder;
     EndedProblems m_endedHolds;
+    WatchedEndings m_endings;
     IncidentTracker m_entries;
     ServerSuccession m_succession;
     bool m_keepsAll = false;

@@ -33,6 +33,18 @@ void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const 
     joinStoppedGroups(report, finder.account());
 }
 
+QSet<LockPlace> stuckKeysOf(const ProblemReport& report)
+{
+    QSet<LockPlace> keys;
+    for (const Problem& problem : report.problems) {
+        if (problem.severity == TraceSeverity::Info || !problem.isAboutCurrentHolds())
+            continue;
+        for (const QByteArray& key : problem.keys)
+            keys.insert({ problem.database, key });
+    }
+    return keys;
+}
+
 } // namespace
 
 WatchedProblems::WatchedProblems(const Clock& clock)
@@ -88,6 +100,11 @@ void WatchedProblems::take(const LockDelta& delta)
     if (m_held)
         m_held->take(delta);
 
+    const auto endsStuckHold = [this](const LockEvent& event) {
+        return holdEndOf(event) && m_stuckKeys.contains({ event.database, event.key });
+    };
+    m_isOutdated = m_isOutdated || std::ranges::any_of(delta.events, endsStuckHold);
+
     if (delta.status.link != LinkState::Ready || delta.status.gapOpen || delta.eventsDropped > 0 || !m_wasScanned)
         m_recalled.restartAt(m_log.now().wallMs);
     m_wasScanned = m_wasScanned || delta.status.completeness.complete;
@@ -107,10 +124,14 @@ void WatchedProblems::remember(const Recollection& memory, std::vector<Problem> 
 void WatchedProblems::update(const EvidenceMoment& now, bool withGroups)
 {
     followClock(now);
+    if (m_trace)
+        m_log.endHoldsOf(*m_trace);
     m_report = m_log.find(trace(), now);
     if (withGroups && m_held)
         addWatchedGroups(m_report, m_log.finder(), m_recalled, m_held->sample(), trace());
     m_isChanged = m_log.enter(m_report) || m_isChanged;
+    m_stuckKeys = stuckKeysOf(m_report);
+    m_isOutdated = false;
 
     // An outdated trace only takes memory. One that was refused explains a blind spot.
     if (!m_report.wasTraced && m_trace && m_trace->commands > 0)

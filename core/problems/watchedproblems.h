@@ -35,6 +35,8 @@ public:
     /// What memory knows now, in place of what it knew before.
     void remember(const Recollection& memory, std::vector<Problem> problems);
 
+    /// Whether a hold of a current warning has ended since update(), so that a view should not wait for the next one.
+    [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     /// Call it about once a second. Only a view needs the results of the lock groups, which `withGroups` adds.
     void update(const EvidenceMoment& now, bool withGroups);
     /// Call it after update(). Saves the entries if that is due, or with `isForced`. No effect without a store.
@@ -62,9 +64,11 @@ private:
     std::optional<TraceReport> m_trace;
     std::unique_ptr<IncidentWriter> m_store; // may be null
     ProblemReport m_report;
+    QSet<LockPlace> m_stuckKeys; // of the current warnings in `m_report`
     EvidenceMoment m_clockSeen; // the latest
     qint64 m_startedMs = 0; // wall clock
     bool m_wasScanned = false;
+    bool m_isOutdated = false;
     bool m_hasStoredEntries = false; // the log may have entries of other processes
     bool m_isChanged = false; // since the latest save()
 };

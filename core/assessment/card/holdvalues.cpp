@@ -330,8 +330,7 @@ CardValue waitersValue(const HoldFacts& counted)
         // The count includes earlier traces, unlike that of the clients' commands.
         const QString refused
             = CardWords::tr("≥ %n attempts refused", nullptr, pluralCount(std::max<qint64>(counted.refusals, 1)));
-        value = { CardWords::tr("none seen"), ValueCertainty::AtLeast, CardWords::tr("%1 during the hold").arg(refused),
-            CardTone::Warning };
+        value = { refused, ValueCertainty::AtLeast, CardWords::tr("during the hold"), CardTone::Warning };
     } else if (counted.waiters > 0) {
         const QString count = QString::number(counted.waiters);
         value = counted.isWaiterCountExact ? CardValue { count }

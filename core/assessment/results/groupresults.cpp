@@ -94,6 +94,15 @@ void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
     }
 }
 
+/// Whether the watch has read the hash since the trace, and the traced field was gone.
+bool hasLostTracedField(const SharedLock& hash, const TracedLock& traced, SteadyTime traceEnd)
+{
+    const auto isTraced
+        = [&traced](const SharedLock& field) { return traced.tokenIds.contains(traceTokenId(field->token)); };
+    return hasSeparateLocks(*hash) && hash->verifiedAt > traceEnd
+        && std::ranges::none_of(withSeparateLocks({ hash }), isTraced);
+}
+
 /// Returns the records of the holds that only the trace knows. The cases refer to them.
 std::deque<SharedLock> addTraceToCases(
     GroupCases& cases, const TraceReport& trace, const std::vector<SharedLock>& held, const ProblemReport& report)
@@ -102,7 +111,7 @@ std::deque<SharedLock> addTraceToCases(
         cases.ofKey(deletes.database, deletes.key).deletes = &deletes;
     const EvidenceMoment now { report.takenAt, report.takenAtMs };
     const qint64 endMs = trace.startedMs + trace.durationMs;
-    // Nothing tells when a hold ends that only the trace knew.
+    // The report no longer has the holds that the watch saw end. Nothing tells when the others end.
     const bool isCurrent = Milliseconds(now.wallMs - endMs) <= threshold::slowestRetry;
     QHash<LockPlace, std::pair<GroupCase*, const TracedLock*>> unlisted;
     for (const TracedLock& lock : trace.locks) {
@@ -121,7 +130,7 @@ std::deque<SharedLock> addTraceToCases(
         const auto found = unlisted.constFind({ held[i]->database, held[i]->key });
         const HoldEvidence& evidence = evidenceIn(*held[i]);
         const bool isKnown = found != unlisted.cend()
-            && (held[i]->type != KeyType::Hash
+            && (held[i]->type != KeyType::Hash || hasLostTracedField(held[i], *found->second, now.steadyOf(endMs))
                 || (evidence.isTraced() && evidence.refusals >= found->second->refusalsOnHold));
         if (isKnown)
             unlisted.erase(found);

@@ -117,6 +117,7 @@ QString rememberedEndingText(HoldEnd ending)
     case HoldEnd::Forced:
         return RememberedText::tr("ended at %1 by a force-release");
     case HoldEnd::Released:
+    case HoldEnd::HandedOver:
         return RememberedText::tr("ended at %1, when the lock was released");
     default:
         return RememberedText::tr("has ended; last seen at %1");

@@ -75,6 +75,8 @@ struct HoldEvidence {
 
     /// Warnings and critical findings that name the key: a deadlock of this hold, and recent errors of earlier holds.
     QList<TraceFinding> findings;
+    /// When the end of another hold broke this hold's deadlock. Its holder could not work before then.
+    SteadyTime deadlockBrokenAt = unknownTime;
 
     [[nodiscard]] bool isPresumed() const { return presumedFrom != unknownTime; }
     [[nodiscard]] bool isTraced() const { return tracedUntil != unknownTime; }

@@ -52,7 +52,7 @@ QString endedStateText(const ProblemListEntry& entry)
 }
 
 /// Empty for an alert that is resolved.
-QString alertStateText(const Notice& alert)
+QString alertStateText(const Notice& alert, ProblemState problem)
 {
     if (alert.state == NoticeState::Resolved)
         return {};
@@ -60,6 +60,10 @@ QString alertStateText(const Notice& alert)
         return IncidentWords::tr("alert state unknown");
     if (alert.silenced)
         return IncidentWords::tr("silenced");
+
+    // An alert resolves some time after its problem has ended.
+    if (problem != ProblemState::Current)
+        return alert.state == NoticeState::Pending ? QString() : IncidentWords::tr("alert not yet resolved");
     return alert.state == NoticeState::Pending ? IncidentWords::tr("alert pending") : IncidentWords::tr("alert firing");
 }
 
@@ -68,7 +72,7 @@ QString entryStateText(const ProblemListEntry& entry, ProblemState state)
     const QString text = state == ProblemState::Current ? IncidentWords::tr("Ongoing")
         : state == ProblemState::Ended                  ? endedStateText(entry)
                                                         : IncidentWords::tr("Not seen again");
-    const QString alert = entry.alerts.isEmpty() ? QString() : alertStateText(entry.alerts.first());
+    const QString alert = entry.alerts.isEmpty() ? QString() : alertStateText(entry.alerts.first(), state);
     return alert.isEmpty() ? text : QString(text + u" \u00b7 " + alert);
 }
 

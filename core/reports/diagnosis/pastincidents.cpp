@@ -135,7 +135,10 @@ void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
         json.fieldOrNull("family", hold.family);
         json.fieldOrNull("token_fingerprint", hold.fingerprint);
         writePastHolder(json, hold);
-        json.fieldOrNull("ended", holdEndName(hold.ending));
+        // Nothing follows the remaining holds of an incident that has ended.
+        const bool isUnfollowed = hold.ending == HoldEnd::StillHeld && incident.endedMs != 0
+            && incident.resolution == Resolution::HoldEnded;
+        json.fieldOrNull("ended", holdEndName(isUnfollowed ? HoldEnd::Unknown : hold.ending));
         json.timeField("ended_at", hold.endedMs == 0 ? std::nullopt : std::optional(hold.endedMs));
         json.fieldOrNull("forced_by", hold.forcedBy);
         json.endObject();
@@ -158,6 +161,10 @@ QString pastIncidentTitle(const RecordedIncident& incident)
 
 QString incidentEndingText(const RecordedIncident& incident, const IncidentHold& hold)
 {
+    // An incident knows a hold only until it was last saved.
+    if (hold.ending == HoldEnd::StillHeld)
+        return PastIncidentText::tr("last seen held at %1")
+            .arg(pastMomentText(hold.seenMs != 0 ? hold.seenMs : incident.lastSeenMs));
     if (hold.forcedBy.isEmpty())
         return holdEndText(hold.ending);
     return (isTakeOverEntry(endingActionOf(incident, hold)) ? PastIncidentText::tr("taken over by %1")

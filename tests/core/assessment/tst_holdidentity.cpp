@@ -277,8 +277,7 @@ void HoldIdentityTest::storedEvidenceShowsItsAge()
     next.put("lock:a", identityToken, 560'000);
     // The earlier finding does not hide the blocked lock, and its sentence is written anew.
     const QString text = reportOf(next);
-    QVERIFY2(text.contains(u"3 clients waiting, same holder for at least 1 m 05 s (observed 40 s earlier)"),
-        qPrintable(text));
+    QVERIFY2(text.contains(u"3 clients were waiting 40 s ago, same holder for at least 1 m 05 s"), qPrintable(text));
     QVERIFY2(
         text.contains(u"An earlier trace observed this 40 s ago.") && !text.contains(u"language"), qPrintable(text));
     QCOMPARE(next.verdict("lock:a").problem, ProblemKind::Blocking);

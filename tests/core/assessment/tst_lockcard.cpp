@@ -181,7 +181,7 @@ void LockCardTest::refusedClientsAreNoWaitersInTheList()
     locks.ledger.add(locks.report({ traced }));
 
     const SharedLock lock = locks.shown("lock:a");
-    QCOMPARE(lockCard(lock, cardContextOf(locks)).fact(CardFact::Waiters).text, u"none seen");
+    QCOMPARE(lockCard(lock, cardContextOf(locks)).fact(CardFact::Waiters).text.section(u' ', -1), u"refused");
     QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"0 seen");
 }
 
@@ -268,7 +268,8 @@ void LockCardTest::aNoteNamesItsPeriod()
     verdict.waiters = 1;
     verdict.waiting = 0;
     verdict.refusals = 14;
-    QCOMPARE(waitersValue(verdict).note, u"≥ 14 attempts refused during the hold");
+    QCOMPARE(waitersValue(verdict).text, u"≥ 14 attempts refused");
+    QCOMPARE(waitersValue(verdict).note, u"during the hold");
 }
 
 void LockCardTest::aLeaderWithStandbysIsHeld()

@@ -292,7 +292,7 @@ void PeriodRulesTest::anEndedProblemIsReported()
         locks.acquire("lock:a", periodToken(2), 25'000);
         QCOMPARE(periodProblems(locks), QLatin1StringView(expected));
         const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, true);
-        QVERIFY2(text.contains(u"; ended when") && !text.contains(u"force-release"), qPrintable(text));
+        QVERIFY2(text.contains(u"; ended at ") && !text.contains(u"force-release"), qPrintable(text));
     }
 }
 

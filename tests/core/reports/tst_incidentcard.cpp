@@ -157,6 +157,12 @@ void IncidentCardTest::anAlertIsAStateOfItsIncident()
     QVERIFY(timelineOf(entry).contains(u"The alert “stuck” fired."));
     QVERIFY(card() == withoutAlert);
 
+    ProblemListEntry ended = entryOf(abandonedLocks(1));
+    ended.alerts = entry.alerts;
+    const QString endedState = incidentRow(ended, m_report, incident.lastSeenMs).state;
+    QVERIFY2(
+        endedState.startsWith(u"Ended") && endedState.endsWith(u" · alert not yet resolved"), qPrintable(endedState));
+
     alert.silenced.emplace();
     QCOMPARE(state(), u"Ongoing · silenced"_s);
     alert.state = NoticeState::Resolved;

@@ -193,6 +193,8 @@ void Replay::publish()
     m_problems = std::make_shared<const ProblemReport>(m_log.report());
     if (m_hasWindow)
         m_windowReport = m_log.view();
+    if (m_windowObserver)
+        m_windowObserver(m_windowReport);
     if (m_hasWindow || m_recording)
         m_ledger.dropFixedMistakes(*m_problems);
 

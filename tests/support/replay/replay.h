@@ -26,6 +26,8 @@ public:
 
     /// Keeps the problems as the window does. Call it before anything is observed.
     void openWindow();
+    /// Calls `observer` with each report of the window from now on.
+    void followWindow(std::function<void(const ProblemReport&)> observer) { m_windowObserver = std::move(observer); }
     /// Writes what this process sees from now on, as `record` does.
     void record();
     /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
@@ -96,6 +98,7 @@ private:
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;
     std::function<void(const ObservationPeriod&)> m_observer;
+    std::function<void(const ProblemReport&)> m_windowObserver;
     std::optional<QueryAnswer> m_answer;
     ObservedStory m_story;
     KeyJournal m_journal;
