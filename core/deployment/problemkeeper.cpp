@@ -78,9 +78,13 @@ void ProblemKeeper::Worker::process(Inbox inbox, const EvidenceMoment& now)
     if (!inbox.deltas.empty())
         m_restsUntil = m_clock.now() + restAfter(m_clock.now() - now.steady);
 
-    if (inbox.request == 0 && now.steady < m_nextUpdate)
+    // A released lock must not look stuck for another second. With many candidates, frequent updates cost too much.
+    const bool isViewOutdated
+        = m_isViewed && m_problems.isOutdated() && m_problems.candidateCount() <= mostPromptCandidates;
+    const bool isUrgent = inbox.request != 0 || isViewOutdated;
+    if (!isUrgent && now.steady < m_nextUpdate)
         return;
-    update(now, inbox.request != 0);
+    update(now, isUrgent);
     if (inbox.stopsStoring && m_recorder)
         std::exchange(m_recorder, nullptr)->setIncidentsBehind(!m_problems.stopStoring());
 }
