@@ -376,11 +376,11 @@ QString resultCountsText(const ResultCounts& counts)
 {
     QStringList parts;
     if (counts.working > 0)
-        parts += LeadWords::tr("%1 seen working", "lock groups").arg(counts.working);
+        parts += LeadWords::tr("%1 worked normally", "lock groups").arg(counts.working);
     if (counts.expected > 0)
-        parts += LeadWords::tr("%1 with no unusual hold seen", "lock groups").arg(counts.expected);
+        parts += LeadWords::tr("%1 showed no unusual hold", "lock groups").arg(counts.expected);
     if (counts.unverified > 0)
-        parts += LeadWords::tr("%1 not verified", "lock groups").arg(counts.unverified);
+        parts += LeadWords::tr("%1 could not be verified", "lock groups").arg(counts.unverified);
     return parts.isEmpty() ? QString() : LeadWords::tr("Lock groups: %1.").arg(parts.join(QStringLiteral(", ")));
 }
 

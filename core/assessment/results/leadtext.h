@@ -30,7 +30,7 @@ struct LeadText {
 [[nodiscard]] QString answerText(const ProblemReport& report, const QString& slowdown = {});
 /// `No problem was proven, but 2 of 21 lock groups could not be verified.`
 [[nodiscard]] QString unverifiedText(const ResultCounts& counts);
-/// `Lock groups: 17 seen working, 1 not verified.` Empty if all groups have problems.
+/// `Lock groups: 17 worked normally, 1 could not be verified.` Empty if all groups have problems.
 [[nodiscard]] QString resultCountsText(const ResultCounts& counts);
 
 } // namespace lockscope
