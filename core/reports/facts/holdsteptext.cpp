@@ -122,8 +122,10 @@ QString alreadyHeldText(const HoldExcerpt& excerpt)
     if (!excerpt.possibleAcquirers)
         return HoldStepWords::tr("already held");
     if (*excerpt.possibleAcquirers > 0) {
-        return HoldStepWords::tr("already held; open connections that can have acquired it: %1")
-            .arg(*excerpt.possibleAcquirers + excerpt.askingAcquirers);
+        const auto count = *excerpt.possibleAcquirers + excerpt.askingAcquirers;
+        return count == 1
+            ? HoldStepWords::tr("already held; one open connection is old enough to have acquired it")
+            : HoldStepWords::tr("already held; %1 open connections are old enough to have acquired it").arg(count);
     }
     return excerpt.askingAcquirers == 0
         ? HoldStepWords::tr("already held; no open connection can have acquired it")
