@@ -90,10 +90,13 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
     const HoldEvidence& evidence = *judged.record.extras->evidence;
     const auto silence = std::chrono::duration_cast<std::chrono::microseconds>(
         judged.now() - std::max(evidence.quietSince, evidence.lastSign));
-    finding.evidence = TraceFindingText::tr(
-        "Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have "
-        "crashed, may be suspended, or may be working without renewing the lock.")
-                           .arg(tracedKeyText(summary.lock), tracedSpanText(silence.count()));
+    const QString observed = judged.verdict.isOnlyRefused()
+        ? TraceFindingText::tr(
+            "Attempts to acquire %1 were refused, and the holder did not access this lock for at least %2.")
+        : TraceFindingText::tr("Clients waited for %1, and the holder did not access this lock for at least %2.");
+    finding.evidence = observed.arg(tracedKeyText(summary.lock), tracedSpanText(silence.count())) + u' '
+        + TraceFindingText::tr(
+            "The holder may have crashed, may be suspended, or may be working without renewing the lock.");
     return finding;
 }
 
