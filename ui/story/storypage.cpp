@@ -26,6 +26,7 @@
 #include "trace/tracepanel.h"
 #include "trends/activitylog.h"
 
+#include <QAbstractItemView>
 #include <QBuffer>
 #include <QComboBox>
 #include <QKeyEvent>
@@ -123,7 +124,9 @@ QLayout* StoryPage::buildHeader()
     // The periods of the Activity pane, in the order of ActivityPeriod.
     for (const QString& text : { tr("Last 2 minutes"), tr("Last 15 minutes"), tr("Last 2 hours"), tr("Last 24 hours") })
         m_since->addItem(text, activityBarMs(ActivityPeriod(m_since->count())) * activityBarCount);
-    connect(m_since, &QComboBox::activated, this, [this] {
+    m_since->setPlaceholderText(tr("Zoomed in"));
+    connect(m_since, &QComboBox::activated, this, [this](int index) {
+        m_preset = index;
         m_focusMs = 0;
         m_isPresetChosen = true;
         m_isOpening = false;
@@ -305,10 +308,11 @@ void StoryPage::choosePreset(qint64 leastMs)
     m_since->removeItem(activityPeriodCount);
     if (m_isOpened || m_locks.isEverything() || index == activityPeriodCount)
         m_since->addItem(tr("Entire recording"), 0);
+    m_preset = index;
     m_since->setCurrentIndex(index);
 }
 
-qint64 StoryPage::presetMs() const { return m_since->currentData().toLongLong(); }
+qint64 StoryPage::presetMs() const { return m_since->itemData(m_preset).toLongLong(); }
 
 SelectedPeriod StoryPage::presetPeriod(const HoldChart& chart) const
 {
@@ -477,6 +481,12 @@ void StoryPage::showChronicle(const ChronicleJob& job)
     m_lanes->setChronicle(chronicle, hasHolds ? chart : nullptr, showsPreset ? presetPeriod(*chart) : SelectedPeriod());
     m_lanes->setHidden(chronicle.lanes.isEmpty());
     showSentence(chronicle);
+
+    // The list must not name a period of which the chart shows only a small part.
+    const SelectedPeriod whole = hasHolds && !showsPreset ? presetPeriod(*chart) : SelectedPeriod();
+    const bool isZoomed = whole.isSet() && 2 * (chronicle.untilMs - chronicle.fromMs) < whole.untilMs - whole.fromMs;
+    if (!m_since->view()->isVisible())
+        m_since->setCurrentIndex(isZoomed ? -1 : m_preset);
 
     if (isFirstChart && showsPreset) {
         m_isTimeRequested = false;

@@ -133,6 +133,7 @@ private:
     std::optional<SharedHistory> m_history; // the latest that was read for the period
     SharedHoldChart m_chart;
     QList<RecordedIncident> m_incidents;
+    int m_preset = 0; // the item of `m_since` whose period is read, also while the chart shows only a part
     qint64 m_focusMs = 0;
     qint64 m_usualMs = 1; // the shortest period
     bool m_isOpened = false;

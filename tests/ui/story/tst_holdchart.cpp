@@ -131,6 +131,7 @@ private Q_SLOTS:
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
     void theChartTakesTheFocus();
+    void theListNamesOnlyAPeriodThatIsShown();
     void theChartTakesAtMostHalfOfThePage();
     void aLateReadingGivesTheWholeTtl();
     void borrowsNothingAndExcludesTheDelay();
@@ -311,6 +312,27 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
         QTest::keyClick(&shop.view, Qt::Key_Plus);
     QTest::keyClick(&shop.view, Qt::Key_Return);
     QVERIFY(lists(1));
+}
+
+void HoldChartTest::theListNamesOnlyAPeriodThatIsShown()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(100);
+    const StagedHold expired = shop.add({ .lengthMs = 3000, .ended = HoldEnd::Expired });
+    shop.nextMs += 150'000;
+    shop.add({ .lengthMs = 3000, .ended = HoldEnd::Expired });
+    QVERIFY(shop.open());
+    auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
+    QVERIFY(presets->currentIndex() >= 0);
+
+    // The page opens at the expiry, and the list then offers the whole period.
+    shop.page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, expired.fromMs + 3000);
+    QTRY_COMPARE_WITH_TIMEOUT(presets->currentIndex(), -1, chartPatience);
+    QVERIFY(shop.view.axis().length() < 75'000);
+
+    QTest::keyClick(presets, Qt::Key_End);
+    QTRY_VERIFY_WITH_TIMEOUT(shop.view.axis().length() > 150'000, chartPatience);
+    QCOMPARE(presets->currentIndex(), presets->count() - 1);
 }
 
 void HoldChartTest::theChartTakesTheFocus()
