@@ -26,6 +26,8 @@ constexpr auto pauseAfterRefusal = 60'000ms;
 constexpr int rotatedPerTurn = 10;
 constexpr quint32 slotsPerRotationTurn = 2048;
 constexpr int mostUnansweredCounts = 100;
+/// Counts of 0 tell brief waiting from sustained waiting. While no client waits, they would only cause deltas.
+constexpr auto zerosMatterFor = 20'000ms;
 
 } // namespace
 
@@ -141,10 +143,12 @@ void WaiterWatch::take(LockId id, WaiterCount count, const WaiterReading& readin
     const bool hasChanged = setWaiters(m_tracker.store(), id, count.clients);
 
     // A brief hold ends before the reply arrives, or before the next delta is taken.
-    const bool hasWaiters = count.clients > 0;
-    if (hasWaiters)
+    const SteadyTime now = steadyNow();
+    m_reportsZerosUntil = count.clients > 0 ? now + zerosMatterFor : m_reportsZerosUntil;
+    const bool isReported = count.clients >= 0 && now < m_reportsZerosUntil;
+    if (isReported)
         m_tracker.noteWaiters(std::move(count));
-    if (hasChanged || hasWaiters)
+    if (hasChanged || isReported)
         Q_EMIT changed();
 }
 

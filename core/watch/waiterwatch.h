@@ -50,6 +50,7 @@ private:
     std::vector<LockId> m_ids;
     size_t m_next = 0; ///< how far this round has come: the budget may not last for all at once
     quint32 m_nextSlot = 0; ///< of the rotation
+    SteadyTime m_reportsZerosUntil {};
     int m_unanswered = 0;
     bool m_wasRefused = false; ///< during this rotation
 };

@@ -227,6 +227,10 @@ void TestWatchLoad::theWaitersOfBriefHoldsAreReported()
 
     const auto counted = [&fixture] { return fixture.isWhole() ? fixture.mirror().waitersOf("wanted") : 0; };
     QTRY_COMPARE_WITH_TIMEOUT(counted(), 2, patience);
+
+    // The counts of 0 that follow tell brief waiting from sustained waiting.
+    fixture.run({ "DEL", "wanted:queue" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().waitersOf("wanted") == 0, patience);
 }
 
 void TestWatchLoad::nobodyIsAskedForWaitersInAListing()
