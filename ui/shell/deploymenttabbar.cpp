@@ -21,7 +21,7 @@ constexpr int tabHeight = 32;
 constexpr int longestTabName = 180; // pixels
 constexpr int tabStripeHeight = 3;
 
-/// The right end of a tab: the problem count, or else the alert count, and the close button.
+/// The right end of a tab: the problem count, or else a sign of firing alerts, and the close button.
 class TabTail final : public QWidget {
 public:
     explicit TabTail(QWidget* parent)
@@ -90,7 +90,7 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
         return;
     const qsizetype alerts = summary.alerts.value_or(0);
-    // A bare number is always the number of problems.
+    // The only number on a tab is that of its problems.
     if (summary.hasLostLock)
         tail->alerts->setState(Tone::Danger, QStringLiteral("danger"), tr("Lock lost"));
     else if (summary.tally.problems > 0)
@@ -99,8 +99,7 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     else if (summary.tally.quietSinceMs != 0 && alerts == 0)
         tail->alerts->setState(Tone::Warning, QStringLiteral("warning"), tr("Quiet"));
     else
-        tail->alerts->setState(
-            summary.alertTone(), QStringLiteral("notifications"), tr("%Ln alerts", nullptr, int(alerts)));
+        tail->alerts->setState(summary.alertTone(), QStringLiteral("notifications"), tr("Alert"));
     tail->alerts->setVisible(
         alerts > 0 || summary.tally.problems > 0 || summary.hasLostLock || summary.tally.quietSinceMs != 0);
     tail->resize(tail->layout()->sizeHint());

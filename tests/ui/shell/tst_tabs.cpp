@@ -266,7 +266,7 @@ void TabsTest::aBackgroundTabRecordsAndAlerts()
     QCOMPARE(m_firstTab->summary().alerts, std::optional<qsizetype>(0));
     const auto* count = m_fixture->visible<Badge>("tabAlerts");
     QVERIFY(count);
-    QVERIFY(count->text().startsWith(u'1'));
+    QCOMPARE(count->text(), QStringLiteral("Alert"));
     // The bar grows with the count, instead of scrolling.
     const auto* bar = m_fixture->shell->findChild<DeploymentTabBar*>();
     QTRY_VERIFY_WITH_TIMEOUT(

@@ -213,6 +213,9 @@ void MonitorTest::stoppedWorkersAreObvious()
     DeploymentTabBar bar;
     bar.setSummary(bar.addDeployment(), summary);
     QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"Quiet"_s);
+    summary.alerts = 3;
+    bar.setSummary(1, summary);
+    QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"Alert"_s);
     summary.tally.problems = 2;
     bar.setSummary(1, summary);
     QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"2"_s);
