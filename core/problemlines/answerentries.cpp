@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/answerentries.h"
 
-#include "assessment/advice/contentioncause.h"
 #include "assessment/advice/contentiontext.h"
-#include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
-#include "base/text/bytetext.h"
-#include "base/text/plural.h"
+#include "base/measuredtext.h"
+#include "families/familyregistry.h"
 #include "trends/activitytext.h"
 
 #include <QCoreApplication>
 #include <QSet>
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -23,8 +22,6 @@ struct AnswerWords {
     Q_DECLARE_TR_FUNCTIONS(lockscope::AnswerLine)
 };
 
-constexpr int longestAnswerKey = 120;
-
 AnswerRank answerRankOf(const OutlineRow& row)
 {
     if (row.isProblem())
@@ -32,58 +29,160 @@ AnswerRank answerRankOf(const OutlineRow& row)
     return row.problem && row.problem->hasEnded() ? AnswerRank::Past : AnswerRank::Lead;
 }
 
-AnswerEntry groupAnswer(AnswerRank rank, const ActivityGroup& group, const QString& title, const QString& sentence)
+QString answerTimeText(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
+
+/// Reentrant locks are hashes, whose token names a thread.
+bool repeatsItsTokens(FamilyId id)
 {
-    const bool hasPage = !group.place.second.isEmpty();
-    return { rank,
-        { .id = 'g' + QByteArray::number(group.place.first) + ' ' + group.place.second, .place = group.place },
-        { title, sentence, hasPage ? AnswerNote::Target::Group : AnswerNote::Target::None, group.firstKey,
-            group.hasOtherKeys } };
+    const LockFamily* family = id == FamilyId::None ? nullptr : &FamilyRegistry::instance().family(id);
+    return family && (family->keyType() == KeyType::Hash || family->reusesToken());
 }
 
-/// The most important thing that the activity says about one group.
-std::optional<AnswerEntry> activityAnswer(const AnswerReading& reading, const ActivityRow& row)
-{
-    const auto has = [notes = row.notes()](ActivityNote::Kind kind) {
-        return std::ranges::any_of(
-            notes, [kind](const ActivityNote& note) { return note.kind == kind && note.isCurrent; });
-    };
-    const ActivityRowText text(reading.activity, row);
+/// What each source knows about one lock group. Any of them may be null.
+struct GroupNews {
+    ActivityGroup group {};
+    const GroupTrend* trend = nullptr;
+    const ActivityRow* row = nullptr;
+    const TracedCause* traced = nullptr;
+    bool hasStandbys = false;
 
-    if (has(ActivityNote::Kind::Slowdown))
-        return groupAnswer(
-            AnswerRank::Slowdown, row.group, AnswerWords::tr("Slower than usual"), text.slowdownSentence());
-    if (has(ActivityNote::Kind::Waiters) && !reading.outline.standbys().contains(row.group.place)) {
-        return groupAnswer(AnswerRank::Waiting, row.group, AnswerWords::tr("Clients wait"),
-            AnswerWords::tr("At least %Ln clients are waiting for %1.", nullptr, pluralCount(row.waiting))
-                .arg(text.name()));
+    [[nodiscard]] QString name() const { return ActivityRowText({}, { .group = group }).name(); }
+    [[nodiscard]] bool has(ActivityNote::Kind kind) const
+    {
+        const auto isWanted = [kind](const ActivityNote& note) { return note.kind == kind && note.isCurrent; };
+        return row && std::ranges::any_of(row->notes(), isWanted);
     }
-    if (has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0) {
-        const QString since = wallTimeText(row.group.quietSinceMs).section(u'.', 0, -2);
-        return groupAnswer(AnswerRank::Quiet, row.group, AnswerWords::tr("Quiet"),
-            AnswerWords::tr("%1 has not been acquired since %2.").arg(text.name(), since));
+    [[nodiscard]] bool isTraced(TracedCause::State state) const { return traced && traced->state == state; }
+
+    /// The standbys of a leader and the clients of a throttle are meant to wait.
+    [[nodiscard]] bool isWaitedFor() const
+    {
+        return trend && trend->waiting.sustainedFromMs != 0 && trend->role == LockRole::Mutex && !hasStandbys;
+    }
+    [[nodiscard]] bool hasSlowHolds() const { return trend && trend->slow.isOngoing() && !hasStandbys; }
+    /// An earlier trace says nothing about the present slow holds.
+    [[nodiscard]] bool wereSlowHoldsTraced() const
+    {
+        return hasSlowHolds() && traced && trend->slow.fromMs <= traced->endMs;
+    }
+    [[nodiscard]] bool hasSlowdown() const
+    {
+        if (!has(ActivityNote::Kind::Slowdown) || !row->slowdown)
+            return false;
+
+        // A slowdown needs many usual holds to end, which a quiet lock lacks.
+        const Slowdown& slowdown = *row->slowdown;
+        const bool isOver = trend && trend->slow.endedMs > slowdown.untilMs;
+        // If a worker acquires its lock again at once with the same token, a busy watch takes several holds for one.
+        const bool mayBeMergedHolds = row->busy >= 0.8 && slowdown.factor() < 10
+            && (slowdown.oneIn > 1 || (trend && repeatsItsTokens(trend->family)));
+        return !isOver && (!mayBeMergedHolds || isWaitedFor());
+    }
+};
+
+AnswerEntry groupAnswer(AnswerRank rank, const GroupNews& news, const QString& title, const QString& sentence)
+{
+    const ActivityGroup& group = news.group;
+    const bool hasPage = !group.place.second.isEmpty();
+    const char kind = rank == AnswerRank::Past ? 'c' : 'g'; // a past cause can stand beside a note about its group
+    return { rank,
+        { .id = kind + QByteArray::number(group.place.first) + ' ' + group.place.second, .place = group.place },
+        { .title = title,
+            .sentence = sentence,
+            .target = hasPage ? AnswerNote::Target::Group : AnswerNote::Target::None,
+            .firstKey = group.firstKey,
+            .hasOtherKeys = group.hasOtherKeys,
+            .isTrouble = rank >= AnswerRank::SlowHolds || (rank >= AnswerRank::Waiting && news.isWaitedFor()),
+            .offersDiagnose = rank == AnswerRank::SlowHolds } };
+}
+
+QString waitingSentence(const GroupNews& news)
+{
+    return AnswerWords::tr("Clients have been waiting for %1 since %2.")
+        .arg(news.name(), answerTimeText(news.trend->waiting.sustainedFromMs));
+}
+
+/// Without the figures of Activity, which change with every hold.
+QString slowdownSentence(const GroupNews& news)
+{
+    const QString sentence = AnswerWords::tr("Holds of %1 have been slower than usual since %2.")
+                                 .arg(news.name(), answerTimeText(news.row->slowdown.value_or(Slowdown()).fromMs));
+    return news.isWaitedFor() ? QString(sentence + u' ' + waitingSentence(news)) : sentence;
+}
+
+QString pastCauseSentence(const AnswerReading& reading, const GroupNews& news)
+{
+    const QString time = answerTimeText(news.traced->endMs);
+    return reading.hidesNames
+        ? AnswerWords::tr("At %1, a trace found why clients waited for %2.").arg(time, news.name())
+        : pastContentionHeadline(news.traced->group, time);
+}
+
+/// A cause, if something shows that clients are still held up.
+std::optional<AnswerEntry> currentCauseAnswer(const AnswerReading& reading, const GroupNews& news)
+{
+    using enum TracedCause::State;
+    const QString title = AnswerWords::tr("Clients wait");
+
+    if (news.isTraced(Tracing) || news.isTraced(Live)) {
+        const QString sentence = reading.hidesNames
+            ? AnswerWords::tr("The trace has found why clients wait for %1.").arg(news.name())
+            : contentionHeadline(news.traced->group);
+        return groupAnswer(AnswerRank::Cause, news, title, sentence);
+    }
+
+    const bool isWaitingTraced
+        = news.traced && news.isWaitedFor() && news.trend->waiting.sustainedFromMs <= news.traced->endMs;
+    if (news.isTraced(Dated) && isWaitingTraced && (!news.hasSlowHolds() || news.wereSlowHoldsTraced()))
+        return groupAnswer(
+            AnswerRank::Cause, news, title, waitingSentence(news) + u' ' + pastCauseSentence(reading, news));
+    return {};
+}
+
+/// The most important thing that the watch alone says about one group.
+std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const GroupNews& news)
+{
+    using enum TracedCause::State;
+    const bool isDismissed = news.isTraced(Dated) || (news.isTraced(NoWaits) && !news.isWaitedFor());
+
+    if (news.hasSlowHolds() && !(isDismissed && news.wereSlowHoldsTraced())) {
+        const SlowSpell& slow = news.trend->slow;
+        return groupAnswer(AnswerRank::SlowHolds, news, AnswerWords::tr("Slow holds"),
+            AnswerWords::tr("%1 is held most of the time, mostly by a few holds of about %2 instead of %3.")
+                .arg(news.name(), measuredLengthText(slow.slowMs), ActivityRowText::length(slow.usualMs)));
+    }
+    if (news.hasSlowdown() && !news.hasSlowHolds())
+        return groupAnswer(AnswerRank::Slowdown, news, AnswerWords::tr("Slower than usual"), slowdownSentence(news));
+    if (news.isWaitedFor())
+        return groupAnswer(AnswerRank::Waiting, news, AnswerWords::tr("Clients wait"), waitingSentence(news));
+    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0) {
+        return groupAnswer(AnswerRank::Quiet, news, AnswerWords::tr("Quiet"),
+            AnswerWords::tr("%1 has not been acquired since %2.")
+                .arg(news.name(), answerTimeText(news.row->group.quietSinceMs)));
     }
     return {};
 }
 
-AnswerEntry causeAnswer(const AnswerReading& reading, const ContentionGroup& traced)
+/// A group gets one entry about the present. Its cause is a further entry only if it is not that one.
+void addAnswersOfGroup(QList<AnswerEntry>& entries, const AnswerReading& reading, const GroupNews& news)
 {
-    ActivityGroup group;
-    group.place = { traced.database, traced.pattern };
-    group.firstKey = traced.topKey.key;
-    group.hasOtherKeys = traced.keyCount > 1;
+    using enum TracedCause::State;
+    if (const std::optional<AnswerEntry> cause = currentCauseAnswer(reading, news)) {
+        entries += *cause;
+        return;
+    }
 
-    const QString name = displayText(group.hasOtherKeys ? traced.pattern : traced.topKey.key, longestAnswerKey);
-    const QString sentence = reading.hidesNames
-        ? AnswerWords::tr("The trace has found why clients waited for %1.").arg(name)
-        : contentionHeadline(traced);
-
-    // After a trace, clients that poll leave no sign.
-    const QString title = reading.isTracing ? AnswerWords::tr("Clients wait") : AnswerWords::tr("Clients waited");
-    return groupAnswer(AnswerRank::Cause, group, title, sentence);
+    const std::optional<AnswerEntry> watched = watchedAnswer(reading, news);
+    const bool doesCauseLead = news.isTraced(Dated) && (!watched || watched->rank < AnswerRank::DatedCause);
+    if (watched && !doesCauseLead)
+        entries += *watched;
+    if (news.isTraced(Dated) || news.isTraced(Over)) {
+        entries += groupAnswer(doesCauseLead ? AnswerRank::DatedCause : AnswerRank::Past, news,
+            AnswerWords::tr("Clients waited"), pastCauseSentence(reading, news));
+    }
 }
 
-/// A group gets one note, and none if a problem already explains its waits and its silence.
+/// A group gets no entry if a problem already explains its waits and its silence.
 void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
 {
     QSet<LockPlace> explained;
@@ -92,20 +191,27 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
             explained.insert({ row.problem->database, groupPatternOf(row.problem->keys.at(i)) });
     }
 
-    const Contention contention = reading.report.contention ? explainedContention(reading.report) : Contention();
-    for (const ContentionGroup& group : contention.groups) {
-        const LockPlace place(group.database, group.pattern);
-        if (!isLeadingCause(group, contention) || explained.contains(place))
-            continue;
-        entries += causeAnswer(reading, group);
-        explained.insert(place);
-    }
+    // The order of the traces and of the trends is stable, so equal entries do not swap.
+    std::vector<GroupNews> all;
+    QHash<LockPlace, size_t> indexes;
+    const auto newsOf = [&](const LockPlace& place, const QByteArray& key, bool hasOtherKeys) -> GroupNews& {
+        if (!indexes.contains(place)) {
+            indexes.insert(place, all.size());
+            all.push_back(
+                { .group = { place, key, hasOtherKeys }, .hasStandbys = reading.outline.standbys().contains(place) });
+        }
+        return all[indexes.value(place)];
+    };
+    for (const TracedCause& traced : reading.causes.all())
+        newsOf(traced.place(), traced.group.topKey.key, traced.group.keyCount > 1).traced = &traced;
+    for (const GroupTrend& trend : reading.groups)
+        newsOf(trend.place, trend.firstKey, trend.hasOtherKeys).trend = &trend;
+    for (const ActivityRow& row : reading.activity.rows)
+        newsOf(row.group.place, row.group.firstKey, row.group.hasOtherKeys).row = &row;
 
-    for (const ActivityRow& row : reading.activity.rows) {
-        if (explained.contains(row.group.place))
-            continue;
-        if (const std::optional<AnswerEntry> entry = activityAnswer(reading, row))
-            entries += *entry;
+    for (const GroupNews& news : all) {
+        if (!explained.contains(news.group.place))
+            addAnswersOfGroup(entries, reading, news);
     }
 }
 
@@ -125,6 +231,15 @@ QString answerGapText(const AnswerReading& reading)
 
 AnswerEntry statusEntry(AnswerRank rank, const AnswerNote& note) { return { rank, { .id = "status" }, note }; }
 
+/// Without the number of ended problems, which the line cannot show. The Incidents page has them.
+QString currentTallySentence(ProblemTally tally)
+{
+    const bool hadProblems = std::exchange(tally.all, {}).past() > 0;
+    const bool isCalm = tally.problems == 0 && tally.groups.unverified == 0 && tally.quietSinceMs == 0;
+    return hadProblems && isCalm ? noCurrentProblemsText(tally.state == ProblemTally::State::Complete)
+                                 : tallySentence(tally);
+}
+
 /// How far the assessment has come. Beside a worse entry, only a gap is worth saying.
 std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOutranked)
 {
@@ -135,7 +250,7 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
     const QString gap = isChecking ? QString() : answerGapText(reading);
 
     if (!gap.isEmpty()) {
-        const QString sentence = isOutranked ? gap : QString(tallySentence(tally) + u' ' + gap);
+        const QString sentence = isOutranked ? gap : QString(currentTallySentence(tally) + u' ' + gap);
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), sentence, AnswerNote::Target::Server });
     }
     if (isOutranked)
@@ -146,7 +261,7 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("No activity"), tallySentence(tally) });
 
     if (tally.state != State::Complete || tally.groups.unverified > 0 || tally.problems > 0) {
-        QString sentence = tallySentence(tally);
+        QString sentence = currentTallySentence(tally);
         if (!reading.report.wasTraced && !reading.isTracing)
             sentence += u' ' + AnswerWords::tr("Diagnose also looks for deadlocks and waiting clients.");
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), sentence });
@@ -154,7 +269,10 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
 
     const QString title
         = tally.all.past() > 0 ? AnswerWords::tr("No current problems") : AnswerWords::tr("No problems found");
-    QString sentence = resultCountsText(tally.groups);
+    const qint64 tracedMs = reading.causes.allTracedMs();
+    QString sentence = tracedMs == 0
+        ? QString()
+        : AnswerWords::tr("All locks were last traced at %1.").arg(answerTimeText(tracedMs));
     if (reading.mayBeWrongDatabase)
         sentence = QString(sentence + u' ' + AnswerWords::tr("Only the default database was checked.")).trimmed();
     return statusEntry(

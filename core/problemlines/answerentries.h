@@ -2,7 +2,10 @@
 #pragma once
 
 #include "problemlines/lockoutline.h"
+#include "problemlines/tracedcauses.h"
 #include "trends/activitytable.h"
+
+#include <span>
 
 // What the window's answer line says, and in which order. Pure functions and values, for any thread.
 namespace lockscope {
@@ -10,15 +13,17 @@ namespace lockscope {
 /// How much an entry matters, in ascending order.
 enum class AnswerRank : quint8 {
     LeftOut, ///< what the user has not asked for
-    Past, ///< a problem that is over
+    Past, ///< a problem or a cause that is over
     Hint,
     Status, ///< how far the assessment has come
     WarningHint,
     Quiet,
     Lead, ///< also a remark
+    DatedCause, ///< a trace has explained why clients waited
     Waiting,
     Slowdown,
-    Cause, ///< a trace has explained why clients wait
+    SlowHolds, ///< see SlowSpell
+    Cause, ///< a trace has explained why clients wait now
     Standstill, ///< no lock at all is acquired
     Warning,
     Blocking,
@@ -35,6 +40,8 @@ struct AnswerNote {
     QByteArray firstKey {}; ///< of the group
     bool hasOtherKeys = false;
     bool isAllClear = false; ///< the assessment is complete, and has found nothing
+    bool isTrouble = false; ///< clients are held up now, although that is no problem
+    bool offersDiagnose = false;
 };
 
 struct AnswerEntry {
@@ -51,6 +58,8 @@ struct AnswerReading {
     const ProblemReport& report;
     const ActivityTable& activity;
     ProblemTally tally {};
+    std::span<const GroupTrend> groups {}; ///< unlike `activity`, current even while the Activity pane is not
+    TracedCauses causes {};
     Coverage listCoverage = Coverage::complete();
     QList<AnswerEntry> hints {};
     QStringList leftOut {}; ///< omissionRemarks()

@@ -36,7 +36,7 @@ void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard
         cells.buttonText = ProblemCellText::tr("Test this lock");
     } else if (card.next.action == StepAction::Diagnose && canTrace && !isEndedProblemRow(row)) {
         cells.button = ProblemButton::Diagnose;
-        cells.buttonText = ProblemCellText::tr("Diagnose…");
+        cells.buttonText = ProblemCellText::tr("Diagnose");
     } else {
         cells.button = ProblemButton::History;
         cells.buttonText = ProblemCellText::tr("History");

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <utility>
 
 namespace lockscope {
@@ -58,10 +59,33 @@ void WaitingSpell::see(qint64 count, qint64 startMs, qint64 endMs)
         return;
 
     const bool continues = clients > 0 && startMs >= fromMs && startMs - untilMs <= waiterCountLastsMs;
-    if (!continues)
-        *this = { count, startMs, endMs };
-    else if (endMs >= untilMs)
-        *this = { count, fromMs, endMs };
+    if (continues && endMs < untilMs)
+        return;
+
+    clients = count;
+    fromMs = continues ? fromMs : startMs;
+    untilMs = endMs;
+}
+
+void WaitingSpell::addCount(qint64 counted, qint64 listed, bool wasMostlyHeld, qint64 wallMs)
+{
+    constexpr quint32 lastTwentySeconds = (1U << 20) - 1;
+    // The watch counts every two seconds, and can miss a busy lock between two of its holds.
+    constexpr qint64 longestCountGapMs = 4000;
+
+    countedMs = counted >= 0 ? wallMs : countedMs;
+    const bool isBetweenCounts = wasMostlyHeld && counted < 0 && wallMs - countedMs <= longestCountGapMs;
+    const bool hadWaiters = wasMostlyHeld && std::max(counted, listed) > 0;
+    withWaiters = (withWaiters << 1 | quint32(!isBetweenCounts && hadWaiters)) & lastTwentySeconds;
+    withoutWaiters = (withoutWaiters << 1 | quint32(!isBetweenCounts && !hadWaiters)) & lastTwentySeconds;
+
+    // So few counts vary widely by chance, so the limits for the start and for the end are far apart.
+    const int with = std::popcount(withWaiters);
+    const int all = with + std::popcount(withoutWaiters);
+    if (5 * with < all)
+        sustainedFromMs = 0;
+    else if (sustainedFromMs == 0 && 4 * with >= 3 * all)
+        sustainedFromMs = wallMs - 1000 * (qint64(std::bit_width(withWaiters)) - 1);
 }
 
 qint64 WaitingSpell::clientsAt(qint64 wallMs) const
@@ -108,6 +132,20 @@ void ActivityLog::add(const ActivityGroup& group, qint64 bar, const GroupSums& s
     entry.group = group;
     if ((sums.hasEvents() || sums.heldMs != 0) && covers(bar))
         entry.bars[bar].add(sums);
+}
+
+ActivityLog::Latest ActivityLog::latest(const LockPlace& place, qint64 spanMs) const
+{
+    Latest part;
+    const qint64 before = (m_endMs - spanMs - 1) / activityBarMs(m_period);
+    for (auto time = m_observed.upperBound(before); time != m_observed.cend(); ++time)
+        part.observedMs += time->ms;
+
+    if (const auto entry = m_entries.constFind(place); entry != m_entries.cend()) {
+        for (auto bar = entry->bars.upperBound(before); bar != entry->bars.cend(); ++bar)
+            part.sums.add(*bar);
+    }
+    return part;
 }
 
 void ActivityLog::merge(const LockPlace& place, const LockPlace& heir)

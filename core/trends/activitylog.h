@@ -32,8 +32,18 @@ struct WaitingSpell {
     qint64 clients = 0; ///< at `untilMs`; 0 if none were ever seen
     qint64 fromMs = 0;
     qint64 untilMs = 0;
+    qint64 sustainedFromMs = 0; ///< the start of the waiting, while most recent counts have waiters; else 0
 
-    /// Call it in the order of `startMs`. A count of 0 is ignored.
+    // The counts of the last 20 seconds, one bit each, with the latest in bit 0. A second without a count is in
+    // neither.
+    quint32 withWaiters = 0;
+    quint32 withoutWaiters = ~0U;
+    qint64 countedMs = 0; ///< when the library's waiters were last counted
+
+    /// Call it once a second. `counted` is as GroupActivity::waiting, and `listed` as GroupHolds::waiting. A second in
+    /// which the lock was mostly free counts as one without waiters, because they are counted only during holds.
+    void addCount(qint64 counted, qint64 listed, bool wasMostlyHeld, qint64 wallMs);
+    /// Call it in the order of `startMs`. A count of 0 does not end the spell.
     void see(qint64 count, qint64 startMs, qint64 endMs);
     /// 0 means unknown. Waiters are counted only while a lock is held, so a count lasts for some seconds.
     [[nodiscard]] qint64 clientsAt(qint64 wallMs) const;
@@ -45,7 +55,7 @@ struct GroupActivity {
     FamilyId family = FamilyId::None; ///< of `firstKey`
     bool hasOtherKeys = false;
     GroupSums sums {};
-    qint64 waiting = 0; ///< the most clients that were counted at one key
+    qint64 waiting = -1; ///< the most clients that were counted at one key; -1: there was no count
 
     void add(const GroupActivity& other);
 };
@@ -80,6 +90,12 @@ public:
         QMap<qint64, GroupSums> bars {}; ///< by number, without the empty ones
     };
 
+    /// One group during the end of the period.
+    struct Latest {
+        GroupSums sums {};
+        qint64 observedMs = 0;
+    };
+
     explicit ActivityLog(ActivityPeriod period = ActivityPeriod::TwoMinutes)
         : m_period(period)
     {
@@ -101,6 +117,7 @@ public:
     [[nodiscard]] qint64 firstBar() const { return lastBar() - activityBarCount + 1; }
     [[nodiscard]] ObservedTime observed(qint64 bar) const { return m_observed.value(bar); }
     [[nodiscard]] const QHash<LockPlace, Entry>& entries() const { return m_entries; }
+    [[nodiscard]] Latest latest(const LockPlace& place, qint64 spanMs) const; ///< the bars that begin in that span
 
 private:
     [[nodiscard]] bool covers(qint64 bar) const { return bar >= firstBar() && bar <= lastBar(); }

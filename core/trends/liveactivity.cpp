@@ -153,7 +153,7 @@ void LiveActivity::flushInto(GroupActivities& activities, SteadyTime now)
 
         sums = {};
         sums.heldMs = -group.holders * nowMs;
-        group.activity.waiting = 0;
+        group.activity.waiting = -1;
     }
     std::erase_if(m_groups, [](const auto& entry) { return entry.second.holders == 0; });
 }

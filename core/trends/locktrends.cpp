@@ -191,8 +191,8 @@ void LockTrends::sample(const TrendReading& reading)
 
         addSeconds(next.rhythm, now.sums.acquisitions);
         next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
-        next.waiting = group.waiting;
-        next.waiting.see(m_isObserved ? std::max(now.waiting, next.holds.waiting) : 0, m_endMs, m_endMs);
+        next.waiting = continuedWaiting(group.waiting, now, elapsed);
+        next.slow = next.role == LockRole::Mutex && !reading.isPolling ? group.slow : SlowSpell();
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
@@ -201,7 +201,8 @@ void LockTrends::sample(const TrendReading& reading)
     // The first sample can come less than a second after the watch began, and only a recording knows the rest.
     if (m_countedSinceMs == 0 && countedSeconds > 0)
         m_countedSinceMs = std::max(m_endMs - countedSeconds * 1000, std::min(reading.watchedSinceMs, m_endMs));
-    logSample(current, countedSeconds, m_isCounting && !reading.isPolling);
+    m_areHoldsTimed = m_isCounting && !reading.isPolling;
+    logSample(current, countedSeconds);
 
     const qint64 waiting = waitingClients(reading.tally);
     const DeploymentSecond second { m_isCounting ? float(acquisitions) / float(elapsed) : -1,
@@ -210,17 +211,32 @@ void LockTrends::sample(const TrendReading& reading)
     m_totals.erase(m_totals.begin(), m_totals.end() - std::min(qsizetype(m_totals.size()), mostSeconds));
 }
 
-void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds, bool areHoldsTimed)
+WaitingSpell LockTrends::continuedWaiting(WaitingSpell spell, const Current& now, qint64 seconds) const
+{
+    if (!m_isObserved)
+        return { spell.clients, spell.fromMs, spell.untilMs };
+
+    // The time of an unchanged hold can arrive with a later sample.
+    const GroupHolds& holds = now.group.holds;
+    const bool isStillHeld = holds.held > 0 && !now.sums.hasEvents();
+    const bool wasMostlyHeld = isStillHeld || 2 * now.sums.keys.leastMs() > double(seconds * 1000);
+
+    spell.see(std::max(now.waiting, holds.waiting), m_endMs, m_endMs);
+    spell.addCount(now.waiting, holds.waiting, wasMostlyHeld, m_endMs);
+    return spell;
+}
+
+void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds)
 {
     for (ActivityLog& log : m_logs) {
         log.moveTo(m_endMs);
         log.observe(log.lastBar(), { countedSeconds * 1000, m_missesHolds });
     }
 
-    for (const GroupTrend& trend : m_groups) {
+    for (GroupTrend& trend : m_groups) {
         const GroupSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : GroupSums();
         SlowdownFinder& finder = m_slowdowns[trend.place];
-        if (areHoldsTimed)
+        if (m_areHoldsTimed)
             finder.add(sums.lengths, m_endMs, countedSeconds * 1000);
         else
             finder.interrupt();
@@ -229,6 +245,11 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
             trend.holds.isSemaphore, trend.holds.held, trend.quietSinceMs, trend.waiting, finder.slowdowns() };
         for (ActivityLog& log : m_logs)
             log.add(group, log.lastBar(), sums);
+
+        const bool isOneMutex = trend.role == LockRole::Mutex && !trend.place.second.isEmpty();
+        const bool hasNewHolds = m_areHoldsTimed && isOneMutex && sums.lengths.count() > 0;
+        if (hasNewHolds || trend.slow.isOngoing())
+            trend.slow.follow(log(ActivityPeriod::TwoMinutes), trend.place);
     }
 }
 

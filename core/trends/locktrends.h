@@ -5,6 +5,7 @@
 #include "trends/activitylog.h"
 #include "trends/activityrhythm.h"
 #include "trends/groupcensus.h"
+#include "trends/slowspell.h"
 
 #include <deque>
 
@@ -25,6 +26,7 @@ struct GroupTrend {
     ActivityRhythm rhythm {};
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
     WaitingSpell waiting {};
+    SlowSpell slow {}; ///< only of a mutex
 
     /// The pattern, or the key if the group has had only one.
     [[nodiscard]] const QByteArray& name() const
@@ -81,6 +83,7 @@ public:
     /// As GroupTrend::quietSinceMs, for all locks.
     [[nodiscard]] qint64 quietSinceMs() const { return m_isCounting ? m_rhythm.quietSinceMs() : 0; }
     [[nodiscard]] bool isObserved() const { return m_isObserved; } ///< during the latest second
+    [[nodiscard]] bool areHoldsTimed() const { return m_areHoldsTimed; } ///< likewise; polling cannot time them
     [[nodiscard]] qsizetype quietGroupCount() const;
     /// A lower bound of the clients that wait for any lock; 0 means unknown. `tally` has those that problems block.
     [[nodiscard]] qint64 waitingClients(const ProblemTally& tally) const;
@@ -93,12 +96,13 @@ private:
     struct Current {
         GroupTrend group {}; ///< without its rhythm
         GroupSums sums {}; ///< since the previous sample
-        qint64 waiting = 0; ///< as GroupActivity::waiting
+        qint64 waiting = -1; ///< as GroupActivity::waiting
     };
     [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
     void placeGroups(QHash<LockPlace, Current>& current);
     void removeGroup(const LockPlace& place, const LockPlace& heir);
-    void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds, bool areHoldsTimed);
+    void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
+    [[nodiscard]] WaitingSpell continuedWaiting(WaitingSpell spell, const Current& now, qint64 seconds) const;
 
     std::vector<GroupTrend> m_groups;
     GroupActivities m_unsampled; // of readings that came too early for a sample
@@ -114,6 +118,7 @@ private:
     bool m_missesHolds = false;
     bool m_isObserved = false;
     bool m_isCounting = false;
+    bool m_areHoldsTimed = false;
     bool m_hasContinuedSlowdowns = false;
 };
 

@@ -30,6 +30,13 @@ void setAnswerColor(QWidget& widget, QPalette::ColorRole role, const QColor& col
     widget.setPalette(colors);
 }
 
+void keepAnswerRoom(QWidget& widget)
+{
+    QSizePolicy policy = widget.sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    widget.setSizePolicy(policy);
+}
+
 } // namespace
 
 AnswerLine::AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent)
@@ -38,16 +45,18 @@ AnswerLine::AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent)
     , m_flow(flow)
     , m_title(new QLabel(this))
     , m_sentence(new ElidedLabel(this))
-    , m_more(new QToolButton(this))
-    , m_show(new QPushButton(tr("Show"), this))
     , m_progress(mutedLabel({}, this))
     , m_stop(new QPushButton(tr("Stop"), this))
+    , m_diagnose(new QPushButton(tr("Diagnose"), this))
+    , m_more(new QToolButton(this))
+    , m_show(new QPushButton(tr("Show"), this))
 {
     build();
 
     connect(&entries, &ProblemList::refreshed, this, &AnswerLine::refresh);
     connect(&entries, &ProblemList::finished, this, &AnswerLine::closeEntries);
     connect(m_show, &QPushButton::clicked, this, [this] { m_entries.showLine(0); });
+    connect(m_diagnose, &QPushButton::clicked, &entries, &ProblemList::diagnoseRequested);
     connect(m_more, &QToolButton::clicked, this, [this] { m_entries.isVisible() ? closeEntries() : openEntries(); });
 
     connect(&flow, &TraceFlow::changed, this, &AnswerLine::refreshTrace);
@@ -75,9 +84,14 @@ void AnswerLine::build()
     m_progress->setObjectName(QStringLiteral("traceProgress"));
     m_stop->setObjectName(QStringLiteral("stopTrace"));
     m_stop->setAccessibleName(tr("Stop the trace"));
+    m_diagnose->setObjectName(QStringLiteral("diagnoseAnswer"));
 
+    // The buttons are laid out from the right, so each keeps its place if those after it keep their room. Stop and
+    // Diagnose are never offered together.
+    keepAnswerRoom(*m_more);
+    keepAnswerRoom(*m_show);
     addParts(paddedLayout<QHBoxLayout>(this, { answerTextLeft, 0, answerMargin, 1 }, answerGap),
-        { m_title, { m_sentence, 1 }, m_more, m_show, m_progress, m_stop });
+        { m_title, { m_sentence, 1 }, m_progress, m_stop, m_diagnose, m_more, m_show });
 }
 
 QSize AnswerLine::sizeHint() const { return { 0, answerHeight(fontMetrics()) }; }
@@ -96,9 +110,11 @@ void AnswerLine::refresh()
         plainTip(first && !first->isNote() ? QString(cells.sentence + u"\n\n" + cells.explanation) : cells.sentence));
 
     const bool canShow = first && first->canShow();
-    if (!canShow && m_show->hasFocus())
+    const bool canDiagnose = first && first->isNote() && cells.button == ProblemButton::Diagnose;
+    if ((!canShow && m_show->hasFocus()) || (!canDiagnose && m_diagnose->hasFocus()))
         setFocus(Qt::OtherFocusReason); // Qt would pass it on to the list, which selects a lock
     m_show->setVisible(canShow);
+    m_diagnose->setVisible(canDiagnose);
     refreshMore();
 
     // Times and counts change every second, and are no news.
@@ -123,6 +139,7 @@ void AnswerLine::refreshMore()
         closeEntries();
     const QString count = tr("%Ln more", "findings", std::max(others, 0));
     m_more->setText(count + u" \u25be");
+    m_more->setFixedWidth(fontMetrics().horizontalAdvance(tr("%Ln more", "findings", 99) + u" \u25be") + 2 * answerGap);
     m_more->setAccessibleName(count);
     m_more->setVisible(others > 0);
     setAnswerColor(*m_more, QPalette::ButtonText, currentColors().tone(worst));
@@ -139,7 +156,7 @@ void AnswerLine::refreshTrace()
     if (!isRunning && m_stop->hasFocus())
         setFocus(Qt::OtherFocusReason);
     m_progress->setText(tr("Tracing, %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
-    // The Show button stays in place while the seconds get more digits.
+    // The sentence keeps its room while the seconds get more digits.
     m_progress->setMinimumWidth(
         fontMetrics().horizontalAdvance(tr("Tracing, %1 of %2 s").arg(totalMs / 1000).arg(totalMs / 1000)) + 2);
     m_progress->setVisible(isRunning);

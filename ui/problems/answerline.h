@@ -50,10 +50,11 @@ private:
     TraceFlow& m_flow;
     QLabel* m_title;
     ElidedLabel* m_sentence;
-    QToolButton* m_more;
-    QPushButton* m_show;
     QLabel* m_progress;
     QPushButton* m_stop;
+    QPushButton* m_diagnose;
+    QToolButton* m_more;
+    QPushButton* m_show;
     Tone m_tone = Tone::Neutral;
     double m_tracedShare = 0; // of the running trace's duration
     std::pair<QByteArray, QString> m_announced; // the id and the title

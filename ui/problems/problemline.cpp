@@ -45,8 +45,11 @@ const ProblemCells& ProblemLine::cells() const
     if (m_cells)
         return *m_cells;
     if (isNote()) {
+        const bool canDiagnose = note.offersDiagnose && m_setting.canTrace;
         const ProblemCells made { .verdict = note.title,
             .subject = displayText(row.place.second),
+            .button = canDiagnose ? ProblemButton::Diagnose : ProblemButton::None,
+            .buttonText = canDiagnose ? QCoreApplication::translate("lockscope::AnswerLine", "Diagnose") : QString(),
             .sentence = note.sentence,
             .explanation = note.title + u'\n' + note.sentence };
         return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
@@ -65,8 +68,10 @@ const ProblemCells& ProblemLine::cells() const
 
 Tone ProblemLine::tone() const
 {
-    if (isNote() && !isOutdated)
-        return note.isAllClear ? Tone::Positive : rank == AnswerRank::WarningHint ? Tone::Warning : Tone::Neutral;
+    if (isNote() && !isOutdated) {
+        const bool isAmber = note.isTrouble || rank == AnswerRank::WarningHint;
+        return note.isAllClear ? Tone::Positive : isAmber ? Tone::Warning : Tone::Neutral;
+    }
 
     const bool isCurrent = row.isProblem() && !isOutdated && m_setting.isConfirmed;
     return isCurrent ? urgencyTone(urgencyOf(*row.problem)) : Tone::Neutral;

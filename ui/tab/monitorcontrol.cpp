@@ -32,7 +32,10 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_answer(new AnswerLine(*m_problems, context.session.trace().flow(), context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
+    connect(m_sampler, &TrendSampler::sampled, this, [this] { m_causes.follow(m_sampler->trends()); });
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
+    connect(&context.session.trace().flow(), &TraceFlow::reportChanged, this, &MonitorControl::followTrace);
+    connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followTrace);
     // The brief holds of the latest sample have ended by now, and others have begun.
     connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &MonitorControl::refreshRows);
@@ -47,6 +50,7 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
     connect(&context.session, &Session::deploymentChanged, this, [this] {
         m_outline = {};
+        m_causes = {};
         m_activity = {};
         m_problems->setEntries({});
         refreshRows();
@@ -114,12 +118,28 @@ void MonitorControl::refreshAnswer()
         .report = report,
         .activity = m_activity,
         .tally = trace.tally(),
+        .groups = m_sampler->trends().groups(),
+        .causes = m_causes,
         .listCoverage = coverageOf(session.status()),
         .hints = hints(),
         .leftOut = omissionRemarks(session.status()),
         .mayBeWrongDatabase = otherDatabasesSpot(session.status()) && !m_choice.hasChosenDatabase(),
         .isTracing = trace.flow().step() == TraceFlow::Step::Running,
         .hidesNames = Presentation::isOn() }));
+}
+
+void MonitorControl::followTrace()
+{
+    const SessionTrace& trace = m_context.session.trace();
+    std::optional<TraceReport> report = trace.flow().report();
+    if (!report)
+        return;
+
+    // A trace that fails leaves its last live report.
+    report->isFinal = report->isFinal || trace.flow().step() != TraceFlow::Step::Running;
+    m_causes.take(*report, trace.flow().reportKey(), trace.problems().diagnosis());
+    m_causes.follow(m_sampler->trends());
+    refreshAnswer();
 }
 
 void MonitorControl::followCircumstances()

@@ -41,6 +41,7 @@ private:
     void refreshStrip();
     void refreshRows();
     void followCircumstances();
+    void followTrace();
 
     const WindowContext m_context;
     TableControl& m_table;
@@ -52,6 +53,7 @@ private:
     GroupDeclarer* m_declarer;
     QPointer<BannerArea> m_banners;
     LockOutline m_outline;
+    TracedCauses m_causes;
     ActivityTable m_activity;
 };
 

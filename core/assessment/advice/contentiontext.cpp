@@ -227,6 +227,39 @@ QString contentionHeadline(const ContentionGroup& group)
     return ContentionCauseText::tr("On %1, %2").arg(contentionGroupName(group), group.explanation);
 }
 
+QString pastContentionHeadline(const ContentionGroup& group, const QString& time)
+{
+    const QString name = contentionGroupName(group);
+    const QString culprit = group.culprit < 0 ? QString() : group.clients.at(group.culprit).name();
+
+    switch (group.cause) {
+    case ContentionCause::None:
+        break;
+    case ContentionCause::NoPause:
+        return ContentionCauseText::tr("At %1, %2 retried %3 without a pause.").arg(time, culprit, name);
+    case ContentionCause::SlowClient:
+        return ContentionCauseText::tr("At %1, %2 held %3 far longer than usual.").arg(time, culprit, name);
+    case ContentionCause::SlowKey:
+        return ContentionCauseText::tr("At %1, %2 was held far longer than the other keys of its group.")
+            .arg(time, tracedKeyText(group.database, group.slowHolds.label));
+    case ContentionCause::Starved:
+        return ContentionCauseText::tr("At %1, %2 passed the other clients over, by acquiring %3 again at once.")
+            .arg(time, culprit, topKeyText(group));
+    case ContentionCause::HotKey:
+        return ContentionCauseText::tr("At %1, %2 had most of the waits of its group.").arg(time, topKeyText(group));
+    case ContentionCause::SlowHolds:
+        return ContentionCauseText::tr("At %1, some holds of %2 took far longer than usual.").arg(time, name);
+    case ContentionCause::AlwaysHeld:
+        return ContentionCauseText::tr("At %1, %2 was nearly always held.").arg(time, topKeyText(group));
+    case ContentionCause::OftenHeld:
+        return ContentionCauseText::tr("At %1, %2 was often held.").arg(time, topKeyText(group));
+    case ContentionCause::RareRetries:
+        return ContentionCauseText::tr("At %1, %2 was often free while clients slept between their attempts.")
+            .arg(time, topKeyText(group));
+    }
+    return {};
+}
+
 QString noSingleCauseText() { return ContentionCauseText::tr("Clients waited, but the trace shows no single cause."); }
 
 QString contentionGroupName(const ContentionGroup& group)

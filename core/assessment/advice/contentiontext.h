@@ -14,6 +14,8 @@ namespace lockscope {
 [[nodiscard]] QString contentionNextStep(const ContentionGroup& group);
 /// The explanation of an explained group for a reader who does not see its table, so it always names the lock.
 [[nodiscard]] QString contentionHeadline(const ContentionGroup& group);
+/// The cause of an explained group in the past tense, without figures. `time` is ready for display.
+[[nodiscard]] QString pastContentionHeadline(const ContentionGroup& group, const QString& time);
 /// For waits without a cause.
 [[nodiscard]] QString noSingleCauseText();
 

@@ -57,7 +57,7 @@ struct OutlinedWatch {
         const ProblemTally& tally, const Coverage& list = Coverage::complete()) const
     {
         const ActivityTable activity = activityTableOf(trends.log(ActivityPeriod::TwoMinutes));
-        return answerEntries({ outline, report, activity, tally, list });
+        return answerEntries({ outline, report, activity, tally, trends.groups(), {}, list });
     }
 
     SteppedClock clock;
@@ -252,16 +252,19 @@ void LockOutlineTest::theWorstAnswerComesFirstAndNamesItsLock()
     watch.pass();
 
     ActivityTable activity;
-    for (const char* key : { "lock:checkout", "lock:wallet", "lock:billing" })
-        activity.rows.append({ .group = { { 0, key }, key, false }, .waiting = 3, .hadWaiters = true });
+    std::vector<GroupTrend> groups;
+    for (const char* key : { "lock:checkout", "lock:wallet", "lock:billing" }) {
+        activity.rows.append({ .group = { { 0, key }, key, false } });
+        groups.push_back({ .place = { 0, key }, .firstKey = key, .waiting = { .sustainedFromMs = 1000 } });
+    }
     activity.rows[1].slowdown = Slowdown { .usualMs = 8, .slowMs = 320, .oneIn = 5, .isOngoing = true };
     const ProblemTally tally { .state = ProblemTally::State::Complete, .problems = 1 };
-    const QList<AnswerEntry> entries = answerEntries({ watch.outline, watch.report, activity, tally });
+    const QList<AnswerEntry> entries = answerEntries({ watch.outline, watch.report, activity, tally, groups });
 
     QCOMPARE(entries.size(), 4); // the problem explains the waiters of its lock
     QVERIFY(entries.at(0).row.isProblem());
     QVERIFY(entries.at(1).rank == AnswerRank::Slowdown && entries.at(1).note.sentence.contains(u"lock:wallet"));
-    QCOMPARE(entries.at(2).note.sentence, u"At least 3 clients are waiting for lock:checkout."_s);
+    QVERIFY(entries.at(2).note.sentence.startsWith(u"Clients have been waiting for lock:checkout since "));
     QVERIFY(entries.at(3).row.lead && watch.cellsOf(entries.at(3).row).sentence.startsWith(u"lock:cron"));
 }
 

@@ -129,10 +129,12 @@ ContentionGroup explainedGroupOf(const Contention& contention)
     return explainedContention(diagnosisWith(contention)).groups.constFirst();
 }
 
-AnswerNote firstNoteOfWindow(const ProblemReport& report)
+AnswerNote firstNoteOfWindow(const ProblemReport& report, const TraceReport& trace)
 {
+    TracedCauses causes;
+    causes.take(trace, {}, report);
     const ProblemTally tally { .state = ProblemTally::State::Complete, .groups = { .working = 1 } };
-    return answerEntries({ LockOutline(), report, ActivityTable(), tally }).constFirst().note;
+    return answerEntries({ LockOutline(), report, ActivityTable(), tally, {}, causes }).constFirst().note;
 }
 
 /// All clients, connections and keys draw their holds from one distribution. The clients differ in their traffic.
@@ -582,7 +584,7 @@ void CausesTest::theFirstLineTellsTheTruth()
 
     const QString diagnosed = incidentToText(incident, false).section(u'\n', 0, 0);
     const QString traced = traceToText(trace, {}, TextReader::Script).section(u'\n', 0, 0);
-    const AnswerNote window = firstNoteOfWindow(incident.diagnosis);
+    const AnswerNote window = firstNoteOfWindow(incident.diagnosis, trace);
     QVERIFY2(diagnosed.startsWith(start.isEmpty() ? u"No problems found."_s : start), qPrintable(diagnosed));
     QVERIFY2(traced.startsWith(start.isEmpty() ? u"Traced for"_s : start), qPrintable(traced));
     QVERIFY2(window.sentence.startsWith(start), qPrintable(window.sentence));

@@ -6,6 +6,7 @@
 #include "operations/forcereleasecontroller.h"
 #include "problems/diagnosequestion.h"
 #include "support/buildpaths.h"
+#include "support/tracefixture.h"
 #include "tab/bannerarea.h"
 #include "tab/pagelist.h"
 #include "trends/activitypane.h"
@@ -14,6 +15,7 @@
 #include "ui/listrows.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
+#include "ui/shell/shellfixture.h"
 #include "ui/windowfixture.h"
 
 #include <QAccessible>
@@ -21,6 +23,8 @@
 #include <QLineEdit>
 #include <QLoggingCategory>
 #include <QScopeGuard>
+#include <QTimer>
+#include <QUuid>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -70,6 +74,48 @@ struct MadeUpAnswers {
     LockTrends trends;
     LockOutline outline;
     ProblemList list { report, trends, nullptr };
+};
+
+/// Two named clients take turns on lock:wallet. The second holds it far longer, while the first polls.
+class UnevenWorkers {
+public:
+    explicit UnevenWorkers(quint16 port)
+        : m_quick(port)
+        , m_slow(port)
+    {
+        m_quick.run({ "CLIENT", "SETNAME", "api-1" });
+        m_slow.run({ "CLIENT", "SETNAME", "api-2" });
+        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
+        m_timer.start(20);
+    }
+
+private:
+    void step()
+    {
+        const int phase = m_steps++ % 25;
+        if (phase == 0) {
+            handOver(m_slow, m_quick);
+            m_quickToken = QUuid::createUuid().toByteArray(QUuid::Id128);
+        } else if (phase == 1) {
+            handOver(m_quick, m_slow);
+        } else if (phase % 4 == 2) {
+            m_quick.tryLock("lock:wallet", m_quickToken);
+        }
+    }
+    void handOver(TracedApplication& holder, TracedApplication& next)
+    {
+        holder.run({ "EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end", "1",
+            "lock:wallet", m_token });
+        m_token = &next == &m_quick ? m_quickToken : QUuid::createUuid().toByteArray(QUuid::Id128);
+        next.tryLock("lock:wallet", m_token);
+    }
+
+    TracedApplication m_quick;
+    TracedApplication m_slow;
+    QByteArray m_token = "none";
+    QByteArray m_quickToken = QUuid::createUuid().toByteArray(QUuid::Id128);
+    int m_steps = 0;
+    QTimer m_timer;
 };
 
 void abandonLock(FakeDeployment& server, const QByteArray& key)
@@ -135,6 +181,7 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void otherDatabasesAreAnEntry();
     void theListStaysWithinTheTopQuarter();
+    void aSlowWorkerIsNotedAndNamedWhileTheButtonsStay();
     void aLockIsReleasedAndRestoredByKeyboard();
     void theMessageFollowsTheLock_data();
     void theMessageFollowsTheLock();
@@ -209,6 +256,51 @@ void AnswerLineTest::theListStaysWithinTheTopQuarter()
 
     QVERIFY2(edge.tops.size() == 1, qPrintable(QDebug::toString(edge.tops)));
     QVERIFY2(*edge.tops.begin() <= 720 / 4, qPrintable(QDebug::toString(edge.tops)));
+}
+
+void AnswerLineTest::aSlowWorkerIsNotedAndNamedWhileTheButtonsStay()
+{
+    const TraceFixture server(cliPath());
+    const UnevenWorkers workers(server.server->port());
+    const ShellFixture window;
+    window.shell->resize(1280, 720);
+    const DeploymentTab* tab = window.shell->openAddress({ server.server->tcpSpec() });
+    const AnswerLine* line = answerOf(*tab);
+    auto* flow = tab->findChild<TraceFlow*>();
+    const auto placeOf = [line](const QString& name) {
+        line->layout()->activate();
+        return line->findChild<QWidget*>(name)->geometry();
+    };
+
+    QTRY_VERIFY2_WITH_TIMEOUT(line->accessibleName().startsWith(u"Slow holds: lock:wallet "),
+        qPrintable(line->accessibleName()), 2 * answerPatience);
+    QCOMPARE(line->tone(), Tone::Warning);
+    QCOMPARE(tab->summary().tally.problems, 0);
+    const QRect show = placeOf(u"showAnswer"_s);
+    QVERIFY(window.click("diagnoseAnswer"));
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
+    flow->cancel();
+
+    flow->setDuration(120s);
+    flow->prepare("lock:wallet", { 0 });
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
+    flow->start(true);
+    const QRect stop = placeOf(u"stopTrace"_s);
+    QVERIFY(window.visible("stopTrace") && !window.visible("diagnoseAnswer") && !stop.intersects(show));
+    QTRY_VERIFY2_WITH_TIMEOUT(line->accessibleName().contains(u"api-2 (127.0.0.1) holds the lock far longer"),
+        qPrintable(line->accessibleName()), answerPatience);
+    QCOMPARE(placeOf(u"showAnswer"_s), show);
+
+    // Other entries, and an entry without Show, move no button.
+    problemsOf(*tab)->setEntries(QList<AnswerEntry>(12, { .note = { .title = u"Checking"_s } }));
+    QVERIFY(window.visible("moreAnswers") && !window.visible("showAnswer"));
+    QCOMPARE(placeOf(u"stopTrace"_s), stop);
+
+    flow->finishEarly();
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::Idle, answerPatience);
+    QVERIFY2(line->accessibleName().contains(u"api-2"), qPrintable(line->accessibleName()));
+    QCOMPARE(placeOf(u"showAnswer"_s), show);
+    QVERIFY(tab->summary().tally.state != ProblemTally::State::Complete);
 }
 
 void AnswerLineTest::aLockIsReleasedAndRestoredByKeyboard()

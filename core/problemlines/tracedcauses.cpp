@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problemlines/tracedcauses.h"
+
+#include "assessment/advice/contentioncause.h"
+#include "assessment/advice/slowholds.h"
+#include "assessment/thresholds.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// In its first seconds, a trace has seen too few holds for stable figures.
+constexpr qint64 shortestTellingTraceMs = 5000;
+
+/// A trace that was stopped at once, or that followed an idle key of the group, has not seen the holds in question.
+bool provesNoWaits(const ContentionGroup& group, const Contention& all)
+{
+    const bool sawBusyKey = all.durationMs >= shortestTellingTraceMs && group.topKey.holds >= leastComparedHolds
+        && 3 * group.topKey.heldMs >= all.durationMs;
+    return sawBusyKey && group.cause == ContentionCause::None && !group.hasProblem && !hasUnexplainedWaits(group, all);
+}
+
+bool isAboutSlowHolds(const TracedCause& traced)
+{
+    using enum ContentionCause;
+    const ContentionCause cause = traced.group.cause;
+    return cause == SlowClient || cause == SlowKey || cause == SlowHolds;
+}
+
+/// The slow holds that the cause names, which may be a single one.
+SlowHolds slowHoldsOfCause(const ContentionGroup& group)
+{
+    if (group.othersHoldMs < 0)
+        return group.slowHolds;
+
+    const ContentionFigures& own = group.clients.at(group.culprit).figures;
+    return { 1, std::max(own.holdMaxMs, own.earlierMaxMs), group.othersHoldMs };
+}
+
+/// A stray slow hold does not keep a cause alive: such holds must take a fifth of the share that they had in the trace.
+bool doLiveHoldsShow(const TracedCause& traced, const ActivityLog::Latest& live)
+{
+    const SlowHolds slow = slowHoldsOfCause(traced.group);
+    const qint64 liveMs = live.sums.lengths.atLeast(slow.slowMs / 2).totalMs();
+    const qint64 tracedMs = std::max<qint64>(traced.endMs - traced.startedMs, 1);
+    const double tracedShare = std::min(double(slow.count * slow.slowMs) / double(tracedMs), 1.0);
+    return liveMs > 0 && 5 * double(liveMs) >= tracedShare * double(live.observedMs);
+}
+
+/// A cause that is over stays so, because later slow holds may be those of another client.
+void followSlowCause(TracedCause& traced, const LockTrends& trends)
+{
+    using enum TracedCause::State;
+    if (!isAboutSlowHolds(traced) || (traced.state != Dated && traced.state != Live))
+        return;
+
+    const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
+    const ActivityLog::Latest live = log.latest(traced.place(), liveHoldsMs);
+    if (!trends.areHoldsTimed()) {
+        traced.state = Dated;
+    } else if (doLiveHoldsShow(traced, live)) {
+        traced.state = Live;
+        traced.confirmedMs = log.endMs();
+    } else if (traced.confirmedMs != traced.endMs || live.sums.lengths.count() >= leastComparedHolds) {
+        traced.state = Over;
+    }
+}
+
+} // namespace
+
+void TracedCauses::take(const TraceReport& trace, const std::optional<QByteArray>& key, const ProblemReport& report)
+{
+    using enum TracedCause::State;
+    if (!trace.contention || trace.stop == TraceStop::MonitorRefused)
+        return;
+
+    const qint64 endMs = trace.startedMs + trace.durationMs;
+    m_allTracedMs = key ? m_allTracedMs : endMs;
+    const QList<TracedCause> before = m_causes;
+    m_causes.removeIf([&](const TracedCause& earlier) {
+        return !key || earlier.group.topKey.key == *key || earlier.startedMs == trace.startedMs;
+    });
+
+    const bool isTooEarly = !trace.isFinal && trace.durationMs < shortestTellingTraceMs;
+    const Contention explained = explainedContention(trace, report);
+    for (const ContentionGroup& group : explained.groups) {
+        const bool hasCause = !isTooEarly && isLeadingCause(group, explained);
+        if (!hasCause && !(trace.isFinal && provesNoWaits(group, explained)))
+            continue;
+
+        const TracedCause::State stateOfCause = trace.isFinal ? Dated : Tracing;
+        TracedCause traced { hasCause ? stateOfCause : NoWaits, group, trace.startedMs, endMs, endMs };
+        traced.group.timeline = {};
+
+        // A final report comes again with new host names, which must not revive its causes.
+        const auto same = std::ranges::find(before, traced.place(), &TracedCause::place);
+        if (same != before.end() && same->endMs == endMs && same->state != Tracing) {
+            traced.state = same->state;
+            traced.confirmedMs = same->confirmedMs;
+        }
+
+        m_causes.removeIf([&traced](const TracedCause& earlier) { return earlier.place() == traced.place(); });
+        m_causes += traced;
+    }
+}
+
+void TracedCauses::follow(const LockTrends& trends)
+{
+    const qint64 oldestMs = trends.log(ActivityPeriod::TwoMinutes).endMs() - threshold::mistakeLifetime.count();
+    m_causes.removeIf([oldestMs](const TracedCause& traced) { return traced.confirmedMs < oldestMs; });
+
+    for (TracedCause& traced : m_causes)
+        followSlowCause(traced, trends);
+}
+
+} // namespace lockscope

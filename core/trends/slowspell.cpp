@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trends/slowspell.h"
+
+#include "assessment/advice/slowholds.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockscope {
+
+namespace {
+
+/// Shorter than liveHoldsMs, because a lock that has just become busy needs more than half of this time to show it.
+constexpr qint64 busyShareSpanMs = 30'000;
+/// In the first seconds of a watch, a short burst would be most of the time.
+constexpr qint64 shortestBusyShareSpanMs = 20'000;
+
+/// The division of a trace, with the time held in place of the time waited.
+SlowHolds slowHoldsByTimeHeld(const HoldLengths& lengths)
+{
+    HoldsByOwner group { lengths, lengths.totalUs() };
+    for (const HoldLengths::Bucket& bucket : lengths.buckets())
+        group.waitedUsByBucket[bucket.index] = bucket.sumUs;
+    return slowHoldsOf(group);
+}
+
+/// Halfway between the usual and the slow holds, on a logarithmic scale.
+qint64 leastSlowMsOf(qint64 usualMs, qint64 slowMs)
+{
+    return qRound64(std::sqrt(double(slowMs) * double(std::max<qint64>(usualMs, 1))));
+}
+
+/// The factor between the longer usual holds and the shorter slow ones; 0 if one kind is missing.
+double gapBetweenHoldKinds(const HoldLengths& lengths, qint64 leastSlowMs)
+{
+    // A watch times holds by messages, whose jitter blurs the shortest lengths.
+    constexpr qint64 shortestExactMs = 10;
+
+    const qint64 usualMs = lengths.below(leastSlowMs).percentileMs(90);
+    const qint64 slowMs = lengths.atLeast(leastSlowMs).percentileMs(25);
+    return usualMs < 0 || slowMs < 0 ? 0 : double(slowMs) / double(std::max(usualMs, shortestExactMs));
+}
+
+/// A trace divides its holds once, but a watch does so every second, and sooner or later a few dozen holds of one
+/// widely spread kind fall into two by chance. The fewer holds there are, the wider the gap must therefore be.
+bool isHoldDivisionCertain(const HoldLengths& lengths, const SlowHolds& slow)
+{
+    const double gap = gapBetweenHoldKinds(lengths, leastSlowMsOf(slow.usualMs, slow.slowMs));
+    const qint64 usualCount = lengths.count() - slow.count;
+
+    // A slow worker that returns at once has most of the holds.
+    const bool areFew = 2 * slow.count <= 3 * usualCount || gap >= 40;
+    return slow.count >= 2 && areFew && gap >= slowHoldFactor && gap * double(std::min(slow.count, usualCount)) >= 50;
+}
+
+/// Nothing unless a few far longer holds explain why the busiest key is held.
+SlowHolds dominantSlowHoldsOf(const GroupSums& live)
+{
+    const SlowHolds slow = live.isShared ? SlowHolds() : slowHoldsByTimeHeld(live.lengths);
+
+    // The busiest key may instead have one endless hold.
+    const bool fillBusiestKey = 2 * double(slow.count * slow.slowMs) >= live.keys.leastMs();
+    return fillBusiestKey && isHoldDivisionCertain(live.lengths, slow) ? slow : SlowHolds();
+}
+
+/// Far less than a beginning needs, so that a group at the limit does not flicker.
+bool doesSlowSpellLast(const SlowSpell& spell, const HoldLengths& lengths, double busy)
+{
+    const qint64 leastSlowMs = leastSlowMsOf(spell.usualMs, spell.slowMs);
+    const bool areSlowHoldsHeavy = 4 * lengths.atLeast(leastSlowMs).totalUs() >= lengths.totalUs();
+    return 3 * busy >= 1 && areSlowHoldsHeavy && gapBetweenHoldKinds(lengths, leastSlowMs) >= 2;
+}
+
+/// When all holds become slower or faster at once, as after a fix, the live holds also have two kinds for a while.
+bool doHoldKindsAlternate(
+    const SlowHolds& slow, const HoldLengths& live, const ActivityLog& log, const LockPlace& place)
+{
+    constexpr qint64 shortestSpanMs = 10'000;
+    const qint64 leastSlowMs = leastSlowMsOf(slow.usualMs, slow.slowMs);
+    const HoldLengths recent = log.latest(place, std::max(shortestSpanMs, 2 * slow.slowMs)).sums.lengths;
+
+    const qint64 recentUsual = recent.below(leastSlowMs).count();
+    return recentUsual > 0 && recentUsual < recent.count() && recentUsual < live.below(leastSlowMs).count();
+}
+
+qint64 firstSlowHoldMs(const SlowSpell& spell, const ActivityLog& log, const LockPlace& place)
+{
+    const qint64 leastSlowMs = leastSlowMsOf(spell.usualMs, spell.slowMs);
+    const auto slowCountOf
+        = [&](qint64 spanMs) { return log.latest(place, spanMs).sums.lengths.atLeast(leastSlowMs).count(); };
+
+    qint64 agoMs = liveHoldsMs;
+    for (const qint64 all = slowCountOf(agoMs); agoMs > 0 && slowCountOf(agoMs) == all;)
+        agoMs -= activityBarMs(log.period());
+    return log.endMs() - agoMs;
+}
+
+bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, otherMs) > 2 * std::min(oneMs, otherMs); }
+
+} // namespace
+
+void SlowSpell::follow(const ActivityLog& log, const LockPlace& place)
+{
+    const ActivityLog::Latest recent = log.latest(place, busyShareSpanMs);
+    const double busy = recent.sums.keys.leastMs() / double(std::max(recent.observedMs, shortestBusyShareSpanMs));
+    const bool isMostlyHeld = 2 * busy > 1;
+    if (!isMostlyHeld && !isOngoing())
+        return;
+
+    const GroupSums live = log.latest(place, liveHoldsMs).sums;
+    const SlowHolds slow = isMostlyHeld ? dominantSlowHoldsOf(live) : SlowHolds();
+    if (slow.count == 0 || !doHoldKindsAlternate(slow, live.lengths, log, place)) {
+        if (isOngoing() && !doesSlowSpellLast(*this, live.lengths, busy))
+            endedMs = log.endMs();
+    } else if (!isOngoing()) {
+        *this = { .slowMs = slow.slowMs, .usualMs = slow.usualMs };
+        fromMs = firstSlowHoldMs(*this, log, place);
+    } else if (differsTwofold(slow.slowMs, slowMs)) {
+        *this = { fromMs, 0, slow.slowMs, slow.usualMs };
+    }
+}
+
+} // namespace lockscope
