@@ -182,6 +182,7 @@ private Q_SLOTS:
     void uiFoldersHaveNoIncludeCycle();
     void verdictsNameNoLibrary();
     void writersUsePublicTokens();
+    void marginsComeFromTheStyle();
     void fileNamesAreValidOnWindows();
 
 private:
@@ -275,6 +276,21 @@ void LayoutTest::writersUsePublicTokens()
         u"core/trace/commands/commandtext.cpp"_s, // CommandJudge has chosen the tokens
     };
     QCOMPARE(files, exceptions);
+}
+
+void LayoutTest::marginsComeFromTheStyle()
+{
+    static const QRegularExpression literalMargin(
+        uR"((setContentsMargins\([^;]*|(paddedLayout<\w+>\([^{;()]*(\(\))?,|QMargins \w+)\s*\{[^}]*)\b[1-9])"_s);
+    QVERIFY(u"box->setContentsMargins(0, 3, 0, 0);"_s.contains(literalMargin));
+    QVERIFY(u"paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });"_s.contains(literalMargin));
+
+    QStringList files;
+    for (const auto& [path, text] : m_sources.asKeyValueRange()) {
+        if (path.startsWith(u"ui/") && text.contains(literalMargin))
+            files += path;
+    }
+    QCOMPARE(files, QStringList());
 }
 
 void LayoutTest::fileNamesAreValidOnWindows()

@@ -9,6 +9,7 @@
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
 #include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -63,7 +64,8 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     auto* header = addParts(new QHBoxLayout, { { m_title, 1 }, m_clock });
     auto* upper = addParts(new QHBoxLayout, { { m_problems, 1 }, { m_blocked, 1 } });
     auto* lower = addParts(new QHBoxLayout, { { m_held, 1 }, { m_picture, 1 } });
-    addParts(paddedLayout<QVBoxLayout>(this, { 24, 16, 24, 24 }, 24), { header, { upper, 1 }, { lower, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { pageMargin, widePaneMargin, pageMargin, pageMargin }, 24),
+        { header, { upper, 1 }, { lower, 1 } });
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &WallBoard::count);
     connect(&session, &Session::statusChanged, this, &WallBoard::showPicture);

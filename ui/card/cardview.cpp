@@ -182,7 +182,8 @@ CardView::FoldParts CardView::buildFold(const QString& name, const QString& titl
     const FoldParts fold { new QWidget(this), new QToolButton(this), new QWidget(this), new FactRows(this) };
     fold.button->setObjectName(name + u"Fold");
     setUpFold(fold.button, title, fold.content);
-    addParts(paddedLayout<QVBoxLayout>(fold.content, { 0, 2, 0, 6 }, 6), { fold.rows, boxStretch(1) });
+    addParts(
+        paddedLayout<QVBoxLayout>(fold.content, { 0, fineMargin, 0, controlSpacing }, 6), { fold.rows, boxStretch(1) });
     addParts(flushLayout<QVBoxLayout>(fold.section, 2), { separatorLine(this), fold.button, fold.content });
 
     connect(fold.button, &QToolButton::toggled, this, [this, name](bool isOpen) { rememberFold(name, isOpen); });

@@ -5,6 +5,7 @@
 #include "common/livetext.h"
 #include "common/presentation.h"
 #include "common/style/buttonroles.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/wraplayout.h"
@@ -19,7 +20,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr QMargins stepPadding { 12, 10, 12, 12 };
+constexpr QMargins stepPadding { paneMargin, paneMargin, paneMargin, paneMargin };
 
 /// Empty for a release, which has a button of its own.
 QString stepButtonText(StepAction action)

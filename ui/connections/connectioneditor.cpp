@@ -2,6 +2,7 @@
 #include "connections/connectioneditor.h"
 
 #include "common/style/buttonroles.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/formarea.h"
@@ -188,7 +189,7 @@ void ConnectionEditor::layOutFields()
     QWidget* advanced = layOutAdvanced();
     auto* body = new QVBoxLayout(m_area->widget());
     body->setSpacing(roomBetween);
-    body->setContentsMargins(12, 12, 12, 0);
+    body->setContentsMargins(paneMargin, paneMargin, paneMargin, 0);
     body->addWidget(m_fields);
     if (!m_secrets->isSupported()) {
         auto* note = new QLabel(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
@@ -252,7 +253,7 @@ void ConnectionEditor::layOut()
     buttons->addButton(QDialogButtonBox::Cancel);
     auto* end = new QVBoxLayout;
     end->setSpacing(roomBetween);
-    end->setContentsMargins(12, roomBetween, 12, 12);
+    end->setContentsMargins(paneMargin, roomBetween, paneMargin, paneMargin);
     addParts(end, { m_message, buttons });
     auto* layout = addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { m_area, 1 }, end });
     orderTabs(layout);

@@ -4,6 +4,7 @@
 #include "base/async/workerpool.h"
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
@@ -114,7 +115,7 @@ void ConnectionsDialog::build()
     addParts(middle, { { m_tree, 1 }, buildSide() });
     auto* body = new QVBoxLayout;
     body->setSpacing(roomBetween);
-    body->setContentsMargins(12, 12, 12, 12);
+    body->setContentsMargins(paneMargin, paneMargin, paneMargin, paneMargin);
     addParts(body, { m_fault, m_search, { middle, 2 }, { m_test, 1 }, m_notice, buildBottom() });
     addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { body, 1 } });
 }

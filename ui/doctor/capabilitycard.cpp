@@ -2,6 +2,7 @@
 #include "doctor/capabilitycard.h"
 
 #include "base/errortext.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
@@ -62,7 +63,8 @@ CapabilityCard::CapabilityCard(const NodeCapabilities& node, QWidget* parent)
     QFont font = title->font();
     font.setWeight(QFont::DemiBold);
     title->setFont(font);
-    auto* layout = addParts(paddedLayout<QVBoxLayout>(this, { 16, 4, 0, 12 }, 10), { title, grid });
+    auto* layout = addParts(
+        paddedLayout<QVBoxLayout>(this, { widePaneMargin, tightMargin, 0, paneMargin }, 10), { title, grid });
     QLabel* rest
         = textLabel(tr("Allowed: %1").arg(allowed.isEmpty() ? tr("nothing") : allowed.join(QStringLiteral(", "))));
     rest->setForegroundRole(QPalette::PlaceholderText);

@@ -88,7 +88,10 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         actions->takeKeysOf(this);
         texts->addWidget(actions, 0, Qt::AlignLeading);
     }
-    addParts(paddedLayout<QHBoxLayout>(this, { 4, isCompact() ? 7 : 12, 4, isCompact() ? 7 : 12 }, 12),
+    addParts(paddedLayout<QHBoxLayout>(this,
+                 { tightMargin, isCompact() ? controlSpacing : paneMargin, tightMargin,
+                     isCompact() ? controlSpacing : paneMargin },
+                 12),
         { { m_icon, 0, Qt::AlignTop }, { texts, 1 } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateIcon();
@@ -167,7 +170,8 @@ QWidget* FindingCard::buildCommands()
     copy->setToolTip(tr("Copy the commands for use in redis-cli"));
     copy->setAccessibleName(tr("Copy the commands for this finding: %1").arg(m_finding.title));
     connect(copy, &QToolButton::clicked, this, &FindingCard::copyCommands);
-    addParts(paddedLayout<QHBoxLayout>(box, { 12, 8, 8, 8 }), { { text, 1 }, { copy, 0, Qt::AlignTop } });
+    addParts(paddedLayout<QHBoxLayout>(box, { paneMargin, controlSpacing, controlSpacing, controlSpacing }),
+        { { text, 1 }, { copy, 0, Qt::AlignTop } });
     return box;
 }
 

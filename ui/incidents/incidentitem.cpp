@@ -4,6 +4,7 @@
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "common/selectedperiod.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/plaintip.h"
 #include "deployment/problemwatch.h"
 
@@ -13,7 +14,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr QMargins incidentBadgeMargins { 4, 3, 4, 3 };
+constexpr QMargins incidentBadgeMargins { tightMargin, tightMargin, tightMargin, tightMargin };
 constexpr int incidentBadgePadding = 7;
 
 } // namespace

@@ -26,7 +26,7 @@ TimelineView::TimelineView(const NextHolders& names, QWidget* parent)
     setObjectName(QStringLiteral("incidentTimeline"));
     setUpScrolling(this, m_heading->text());
     auto* content = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(content, { 4, 0, 4, 0 }, paneMargin),
+    addParts(paddedLayout<QVBoxLayout>(content, { tightMargin, 0, tightMargin, 0 }, paneMargin),
         { m_heading, m_events, { m_cycle, 0, Qt::AlignLeading }, boxStretch(1) });
     setWidget(content);
 }

@@ -9,6 +9,7 @@
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
@@ -147,7 +148,8 @@ QWidget* LockDetailsPanel::buildFindingPage()
     setUpScrolling(area, tr("Details of the selected row"));
     area->setWidget(new QWidget);
     m_finding = keyWrappingLabel(area->widget());
-    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, boxStretch(1) });
+    addParts(paddedLayout<QVBoxLayout>(area->widget(), { paneMargin, controlSpacing, paneMargin, controlSpacing }),
+        { m_finding, boxStretch(1) });
     return area;
 }
 

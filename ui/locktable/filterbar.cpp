@@ -6,6 +6,7 @@
 #include "common/figure.h"
 #include "common/style/characterwidth.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/labels.h"
 #include "families/familyregistry.h"
@@ -94,7 +95,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_remarks->setTextFormat(Qt::PlainText);
     m_remarks->setWordWrap(true);
     m_remarks->setForegroundRole(QPalette::PlaceholderText);
-    m_remarks->setContentsMargins(12, 4, 12, 4);
+    m_remarks->setContentsMargins(paneMargin, tightMargin, paneMargin, tightMargin);
     m_remarks->hide();
     m_debounce.setSingleShot(true);
     m_debounce.setInterval(150ms);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/pointerguard.h"
 
+#include "common/style/stylemetrics.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/tablefreeze.h"
 
@@ -25,7 +26,7 @@ PointerGuard::PointerGuard(QTableView& view, LockTableModel& model)
     m_waiting->setBackgroundRole(QPalette::Highlight);
     m_waiting->setForegroundRole(QPalette::HighlightedText);
     m_waiting->setFrameShape(QFrame::StyledPanel);
-    m_waiting->setContentsMargins(8, 3, 8, 3);
+    m_waiting->setContentsMargins(controlSpacing, tightMargin, controlSpacing, tightMargin);
     m_waiting->hide();
 
     view.viewport()->installEventFilter(this);

@@ -2,6 +2,7 @@
 #include "operations/releaseheading.h"
 
 #include "base/text/bytetext.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -82,7 +83,7 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     m_question->setObjectName(QStringLiteral("releaseQuestion"));
 
     makeNote(server);
-    server->setContentsMargins(0, 0, 0, 4);
+    server->setContentsMargins(0, 0, 0, tightMargin);
     makeBold(m_advice);
     m_warning->addHeading(m_advice);
     buildExits(facts.exits, review);

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/listkeys.h"
@@ -67,7 +68,7 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
 {
     m_message->setClosable(true);
     buildView();
-    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 });
     addParts(layout, { buildControls(), m_message, { m_view, 1 } });
     auto* bottom = addParts(new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 } });
     layout->addLayout(bottom);

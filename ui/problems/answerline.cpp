@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/answerline.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/announce.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
@@ -90,7 +91,7 @@ void AnswerLine::build()
     // Diagnose are never offered together.
     keepAnswerRoom(*m_more);
     keepAnswerRoom(*m_show);
-    addParts(paddedLayout<QHBoxLayout>(this, { answerTextLeft, 0, answerMargin, 1 }, answerGap),
+    addParts(paddedLayout<QHBoxLayout>(this, { answerTextLeft, 0, answerMargin, dividerWidth }, answerGap),
         { m_title, { m_sentence, 1 }, m_progress, m_stop, m_diagnose, m_more, m_show });
 }
 

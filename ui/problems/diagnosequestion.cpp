@@ -3,6 +3,7 @@
 
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/taborder.h"
 #include "trace/traceconsent.h"
@@ -15,7 +16,8 @@ DiagnoseQuestion::DiagnoseQuestion(const Session& session, QWidget* parent)
     , m_consent(new TraceConsent(session.trace().flow(), this))
 {
     setAccessibleName(tr("Diagnose"));
-    orderTabs(addParts(paddedLayout<QVBoxLayout>(this, { 12, 4, 12, 12 }), { m_consent }));
+    orderTabs(
+        addParts(paddedLayout<QVBoxLayout>(this, { paneMargin, tightMargin, paneMargin, paneMargin }), { m_consent }));
 
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &DiagnoseQuestion::refresh);

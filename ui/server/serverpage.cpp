@@ -57,7 +57,8 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     setWindowTitle(tr("Server"));
     // One scroll area holds the facts and the counters, so that the page itself never needs to scroll.
     auto* body = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(body, { widePaneMargin, 4, widePaneMargin, paneMargin }, controlSpacing),
+    addParts(
+        paddedLayout<QVBoxLayout>(body, { widePaneMargin, tightMargin, widePaneMargin, paneMargin }, controlSpacing),
         { buildSection(tr("Server"), Address, Latency), buildLibraries(), buildCounters(), buildRates(),
             boxStretch(1) });
     auto* area = new QScrollArea(this);

@@ -5,6 +5,7 @@
 #include "common/settings.h"
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
@@ -128,7 +129,8 @@ OverviewPage::OverviewPage(
     addParts(layout,
         { m_opener, m_notice, { overviewSection(tr("Open deployments"), m_open), 200 },
             { overviewSection(tr("Saved and recent connections"), m_known), 100 }, boxStretch(3) });
-    addParts(paddedLayout<QHBoxLayout>(this, { 24, 16, 24, 16 }), { boxStretch(1), { column, 1000 }, boxStretch(1) });
+    addParts(paddedLayout<QHBoxLayout>(this, { pageMargin, widePaneMargin, pageMargin, widePaneMargin }),
+        { boxStretch(1), { column, 1000 }, boxStretch(1) });
     connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::followPresentation);
     followPresentation();
     fillDeployments();
@@ -149,7 +151,7 @@ QLayout* OverviewPage::buildHeader()
     texts->setSpacing(0);
     addParts(texts, { title, motto });
     auto* header = new QHBoxLayout;
-    header->setContentsMargins(0, 0, 0, 8);
+    header->setContentsMargins(0, 0, 0, controlSpacing);
     addParts(header, { logo, { texts, 1 } });
     return header;
 }

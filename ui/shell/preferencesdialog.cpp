@@ -4,6 +4,7 @@
 #include "common/settings.h"
 #include "common/style/buttonroles.h"
 #include "common/style/motion.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/labels.h"
@@ -51,7 +52,7 @@ QFormLayout* preferenceForm(QWidget* group, const QString& title)
 {
     auto* form = new QFormLayout(group);
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    form->setContentsMargins(0, 0, 0, 4);
+    form->setContentsMargins(0, 0, 0, tightMargin);
     form->addRow(headingLabel(title));
     group->setAccessibleName(title);
     return form;

@@ -4,6 +4,7 @@
 #include "common/presentation.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
@@ -115,7 +116,7 @@ void ShellWindow::build()
     auto* row = new QWidget(this);
     row->setBackgroundRole(QPalette::AlternateBase);
     row->setAutoFillBackground(true);
-    addParts(paddedLayout<QHBoxLayout>(row, { 2, 0, 4, 0 }, 6), { m_bar, add, boxStretch(1) });
+    addParts(paddedLayout<QHBoxLayout>(row, { fineMargin, 0, tightMargin, 0 }, 6), { m_bar, add, boxStretch(1) });
     m_stack->addWidget(m_overview);
     auto* centre = new QWidget(this);
     addParts(flushLayout<QVBoxLayout>(centre, 0), { row, separatorLine(centre), { m_stack, 1 } });

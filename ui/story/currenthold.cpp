@@ -94,7 +94,7 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     header->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
     header->addStrut(controlHeightFor(fontMetrics()));
     // The stretch takes the spare height only while the card of the hold is hidden.
-    addParts(paddedLayout<QVBoxLayout>(this, { 1, 0, 0, controlSpacing }, 0),
+    addParts(paddedLayout<QVBoxLayout>(this, { dividerWidth, 0, 0, controlSpacing }, 0),
         { header, { m_card, 1000 }, m_period, m_footer, boxStretch(1) });
 
     m_nextSearch.setSingleShot(true);

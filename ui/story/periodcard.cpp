@@ -30,7 +30,7 @@ PeriodCard::PeriodCard(QWidget* parent)
 
     auto* heading = addParts(new QVBoxLayout, { m_title, m_period });
     heading->setSpacing(2);
-    addParts(paddedLayout<QVBoxLayout>(this, { paneMargin, controlSpacing, paneMargin, 4 }, 8),
+    addParts(paddedLayout<QVBoxLayout>(this, { paneMargin, controlSpacing, paneMargin, tightMargin }, 8),
         { m_state, heading, m_facts });
 }
 

@@ -4,6 +4,7 @@
 #include "base/async/workerpool.h"
 #include "common/session.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "locktable/locktablemodel.h"
@@ -25,7 +26,8 @@ SearchResults::SearchResults(const Session& session, LockTableModel& table, QWid
     m_holders->setIcon(themedIcon(QStringLiteral("holder")));
     m_holders->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_places->setForegroundRole(QPalette::PlaceholderText);
-    addParts(paddedLayout<QHBoxLayout>(this, { 8, 4, 8, 4 }, 8), { { m_places, 1 }, m_holders });
+    addParts(paddedLayout<QHBoxLayout>(this, { controlSpacing, tightMargin, controlSpacing, tightMargin }, 8),
+        { { m_places, 1 }, m_holders });
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &SearchResults::readTable);
     connect(&session, &Session::deploymentChanged, this, [this] { setText(m_text); });

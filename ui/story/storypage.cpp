@@ -104,7 +104,7 @@ void StoryPage::buildTabs()
     m_clear->hide();
     m_count->setMinimumHeight(m_clear->sizeHint().height());
     auto* corner = new QWidget(this);
-    addParts(paddedLayout<QHBoxLayout>(corner, { 0, 0, 0, 2 }), { m_count, m_clear });
+    addParts(paddedLayout<QHBoxLayout>(corner, { 0, 0, 0, fineMargin }), { m_count, m_clear });
     m_tabs->setCornerWidget(corner);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/checklanes.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -34,7 +35,7 @@ CheckLanes::CheckLanes(const QList<CheckStep>& steps, QWidget* parent)
         m_laneCount = std::max(m_laneCount, step.client + 1);
 
     const int heading = fontMetrics().height();
-    auto* layout = paddedLayout<QVBoxLayout>(this, { m_laneCount * checkLaneWidth + 8, heading, 0, 0 }, 0);
+    auto* layout = paddedLayout<QVBoxLayout>(this, { m_laneCount * checkLaneWidth + controlSpacing, heading, 0, 0 }, 0);
     for (qsizetype index = 0; index < m_steps.size(); ++index) {
         m_rows += makeRow(index);
         layout->addWidget(m_rows.last());

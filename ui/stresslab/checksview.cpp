@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/checksview.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -36,7 +37,7 @@ ChecksView::ChecksView(QWidget* parent)
     , m_passedSection(foldSection(m_passedFold, {}, m_passedList))
 {
     m_passedFold->setObjectName(QStringLiteral("passedChecks"));
-    paddedLayout<QGridLayout>(m_passedList, { 20, 0, 0, 4 }, 4);
+    paddedLayout<QGridLayout>(m_passedList, { widePaneMargin + tightMargin, 0, 0, tightMargin }, 4);
     m_passedSection->setParent(parent);
     m_passedSection->hide();
 
@@ -104,7 +105,7 @@ QWidget* ChecksView::makeUntestedCard() const
     auto* badge = new Badge;
     labparts::showResult(*badge, TestResult::NotTested, Tone::Neutral);
     QLayout* checks = makeUntested();
-    checks->setContentsMargins(0, 3, 0, 0);
+    checks->setContentsMargins(0, tightMargin, 0, 0);
 
     QWidget* card = labparts::card();
     addParts(flushLayout<QHBoxLayout>(card, 16), { { badge, 0, Qt::AlignTop }, { checks, 1 } });

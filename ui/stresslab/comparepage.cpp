@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "common/style/buttonroles.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
@@ -61,7 +62,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     auto* body = new QHBoxLayout;
     body->setSpacing(18);
     addParts(body, { buildChoice(), { buildResult(), 1 } });
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_message, { body, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 }, 8), { m_message, { body, 1 } });
     wire();
     updateState();
     redraw();

@@ -3,6 +3,7 @@
 
 #include "common/figure.h"
 #include "common/livetext.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/wraplayout.h"
@@ -39,7 +40,7 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Locks left behind by clients that crashed or never received a reply"),
         tr("Number of failed commands / number of writes whose outcome is unknown because the reply was lost") };
     auto* layout = new WrapLayout(this, { 18, 6 });
-    layout->setContentsMargins(0, 4, 0, 4);
+    layout->setContentsMargins(0, tightMargin, 0, tightMargin);
     for (size_t i = 0; i < figureCount; ++i) {
         QLabel* name = mutedLabel(names[i]);
         scaleFont(name, 0.88);

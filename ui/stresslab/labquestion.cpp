@@ -2,6 +2,7 @@
 #include "stresslab/labquestion.h"
 
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -32,7 +33,7 @@ public:
         makeNote(note);
         for (QLabel* label : { heading, note })
             label->setAttribute(Qt::WA_TransparentForMouseEvents);
-        addParts(paddedLayout<QVBoxLayout>(this, { padding, padding + iconSide + 8, padding, padding }, 4),
+        addParts(paddedLayout<QVBoxLayout>(this, { padding, padding + iconSide + controlSpacing, padding, padding }, 4),
             { heading, note, boxStretch() });
     }
 

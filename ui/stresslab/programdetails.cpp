@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/programdetails.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
@@ -28,7 +29,7 @@ ProgramDetails::ProgramDetails(QWidget* parent)
     , m_method(textLabel({}))
 {
     flushLayout<QVBoxLayout>(m_adviceCard);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 }, 8),
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 }, 8),
         { m_adviceCard, { m_outputFold, 0, Qt::AlignLeading }, m_output, { m_methodFold, 0, Qt::AlignLeading },
             m_method });
 

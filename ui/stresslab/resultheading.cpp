@@ -2,6 +2,7 @@
 #include "stresslab/resultheading.h"
 
 #include "common/presentation.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -31,7 +32,7 @@ ResultHeading::ResultHeading(QWidget* parent)
 
     auto* headline = addParts(new QHBoxLayout, { m_result, { m_title, 1 } });
     headline->setSpacing(10);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 0, 4 }, 5), { headline, m_subject, m_rest, m_detail });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 0, tightMargin }, 5), { headline, m_subject, m_rest, m_detail });
 
     connect(&Presentation::instance(), &Presentation::changed, this, [this] { setSubject(m_subject->text()); });
     setSubject({});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/resultparts.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/tonelabel.h"
 #include "lab/report/stressoutcome.h"
@@ -18,7 +19,8 @@ public:
     explicit LabResultBox(bool isInset)
         : m_isInset(isInset)
     {
-        setContentsMargins(isInset ? QMargins(10, 10, 10, 10) : QMargins(16, 14, 16, 14));
+        setContentsMargins(isInset ? QMargins(paneMargin, paneMargin, paneMargin, paneMargin)
+                                   : QMargins(widePaneMargin, widePaneMargin, widePaneMargin, widePaneMargin));
     }
 
 protected:

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -134,7 +135,7 @@ RunView::RunView(QWidget* parent)
     flushLayout<QVBoxLayout>(m_ttls, 6);
     addParts(flushLayout<QVBoxLayout>(m_load, 8),
         { m_buttons, foldSection(m_clientsFold, tr("Clients and violations"), below) });
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 12, 0, 0 }, 8),
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, paneMargin, 0, 0 }, 8),
         { m_verdict, m_ttls, m_checks, m_program, m_load, m_checks->passedSection(), m_metrics, boxStretch(1) });
     wire();
 }
@@ -192,7 +193,8 @@ QWidget* RunView::buildViolations()
     header->setStretchLastSection(true);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* left = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(left, { 0, 4, 0, 0 }, 4), { headingLabel(tr("Violations")), { m_table, 1 } });
+    addParts(paddedLayout<QVBoxLayout>(left, { 0, tightMargin, 0, 0 }, 4),
+        { headingLabel(tr("Violations")), { m_table, 1 } });
     auto* splitter = new QSplitter;
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(left);

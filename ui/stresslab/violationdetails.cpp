@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "common/figure.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "lab/report/stresswording.h"
 
@@ -42,7 +43,7 @@ ViolationDetails::ViolationDetails(QWidget* parent)
     const std::array<QString, rowCount> names { tr("Client"), tr("Token"), tr("Requested"), tr("Entered"),
         tr("Lease expired"), tr("Left") };
     auto* grid = new QGridLayout(m_table);
-    grid->setContentsMargins(0, 6, 0, 0);
+    grid->setContentsMargins(0, controlSpacing, 0, 0);
     grid->setHorizontalSpacing(14);
     grid->setVerticalSpacing(3);
     grid->setColumnStretch(1, 1);
@@ -61,7 +62,8 @@ ViolationDetails::ViolationDetails(QWidget* parent)
             grid->addWidget(value, row, int(side) + 1);
         }
     }
-    addParts(paddedLayout<QVBoxLayout>(this, { 12, 4, 4, 4 }, 4), { m_title, m_cause, m_table, boxStretch() });
+    addParts(paddedLayout<QVBoxLayout>(this, { paneMargin, tightMargin, tightMargin, tightMargin }, 4),
+        { m_title, m_cause, m_table, boxStretch() });
     show(nullptr);
 }
 

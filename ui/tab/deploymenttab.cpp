@@ -283,12 +283,12 @@ void DeploymentTab::buildStatusBar()
 {
     // Bad news must not push the window over the edge of the screen.
     m_connection->server()->setMinimumWidth(1);
-    m_connection->server()->setContentsMargins(4, 0, 0, 0);
+    m_connection->server()->setContentsMargins(tightMargin, 0, 0, 0);
     statusBar()->addWidget(m_connection->server());
     statusBar()->addPermanentWidget(m_connection->statusItem());
     statusBar()->addPermanentWidget(m_past->sign());
     statusBar()->setSizeGripEnabled(false);
-    statusBar()->setContentsMargins(controlSpacing / 2, 0, controlSpacing, 0);
+    statusBar()->setContentsMargins(tightMargin, 0, controlSpacing, 0);
     connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
         &QAction::trigger);
 }

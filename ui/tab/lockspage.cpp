@@ -150,7 +150,7 @@ QLayout* LocksPage::buildToolBar()
             markDestructive(button);
     }
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
-    m_toolBar->setContentsMargins(12, 7, 12, 7);
+    m_toolBar->setContentsMargins(paneMargin, controlSpacing, paneMargin, controlSpacing);
     m_toolBar->setSpacing(8);
     m_toolBar->addWidget(m_parts.filter, 1);
     m_toolBar->addLayout(m_toolButtons);
@@ -220,7 +220,7 @@ QWidget* LocksPage::buildDetails()
     // A long verdict must not push the divider.
     m_parts.verdict->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* header = addParts(new QHBoxLayout, { { m_parts.verdict, 1 }, actions, close });
-    header->setContentsMargins(paneMargin, controlSpacing, controlSpacing / 2, 0);
+    header->setContentsMargins(paneMargin, controlSpacing, tightMargin, 0);
     addParts(flushLayout<QVBoxLayout>(panel, 0), { header, { m_parts.details, 1 }, buildNormalButton(panel) });
     m_context.pages.addPanel(ActionId::ShowDetails, m_parts.details);
     return panel;

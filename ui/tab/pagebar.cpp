@@ -129,7 +129,8 @@ PageBar::PageBar(const ActionRegistry& registry, PageList& pages, QWidget* paren
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_viewBar->setAccessibleName(tr("Views of this page"));
     m_viewBar->hide();
-    auto* layout = paddedLayout<QVBoxLayout>(this, { 4, 6, 5, 4 }, 2);
+    auto* layout
+        = paddedLayout<QVBoxLayout>(this, { tightMargin, controlSpacing, tightMargin + dividerWidth, tightMargin }, 2);
     auto* views = paddedLayout<QHBoxLayout>(m_viewBar, { paneMargin, controlSpacing, paneMargin, 0 }, 2);
     for (const PageBarEntry& entry : pageBarEntries) {
         if (entry.id == entry.page)

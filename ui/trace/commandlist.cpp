@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/traceadvice.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
@@ -38,7 +39,7 @@ CommandList::CommandList(SessionTrace& trace, QWidget* parent)
     m_rows->setAllColumnsShowFocus(true);
     m_rows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
 
-    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 });
     addParts(layout, { m_status, { m_rows, 1 } });
 
     connect(&trace.flow(), &TraceFlow::changed, this, &CommandList::refresh);

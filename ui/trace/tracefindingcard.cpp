@@ -55,7 +55,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     texts->setSpacing(8);
     m_actions->ignoreWindowShortcuts();
     addParts(texts, { { m_heading, 0, Qt::AlignLeading }, m_form, { m_actions, 0, Qt::AlignLeading } });
-    m_columns->setContentsMargins(4, controlSpacing, 4, paneMargin);
+    m_columns->setContentsMargins(tightMargin, controlSpacing, tightMargin, paneMargin);
     m_columns->setSpacing(18);
     m_columns->addLayout(texts, 1);
     m_columns->addWidget(m_graph, 0, Qt::AlignVCenter);

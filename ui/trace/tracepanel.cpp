@@ -85,7 +85,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     m_findings->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     buildButtons();
     TraceFlow& flow = m_trace.flow();
-    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 });
     addParts(layout, { m_origin, m_message, { buildResults(), 1 }, buildOffer() });
     orderTabs(layout);
 
@@ -260,7 +260,7 @@ void TracePanel::refreshControls()
 
     // On an empty tab, the explanation is in the middle.
     const bool isEmpty = !isRunning && !shownReport() && m_tables.isEmpty();
-    m_origin->setContentsMargins(4, isEmpty ? 40 : 0, 0, 0);
+    m_origin->setContentsMargins(tightMargin, isEmpty ? pageMargin + widePaneMargin : 0, 0, 0);
     m_origin->setAlignment(isEmpty ? Qt::AlignCenter : Qt::AlignLeading | Qt::AlignVCenter);
 }
 

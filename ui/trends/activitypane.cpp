@@ -2,6 +2,7 @@
 #include "trends/activitypane.h"
 
 #include "common/figure.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
@@ -64,8 +65,8 @@ void ActivityPane::buildHeader()
     connect(m_expand, &QToolButton::clicked, this, &ActivityPane::expandClicked);
 
     m_header->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    addParts(
-        paddedLayout<QHBoxLayout>(m_header, { 4, 2, 8, 2 }, 8), { m_fold, m_count, { m_note, 1 }, m_period, m_expand });
+    addParts(paddedLayout<QHBoxLayout>(m_header, { tightMargin, fineMargin, controlSpacing, fineMargin }, 8),
+        { m_fold, m_count, { m_note, 1 }, m_period, m_expand });
 }
 
 void ActivityPane::addResizeAction(const QString& text, const QKeySequence& key, int steps)
@@ -147,7 +148,7 @@ void ActivityPane::setForm(Form form)
     m_expand->setText(form == Form::Expanded ? tr("Show list") : tr("Expand"));
 
     // Below the list, the splitter's handle is the upper margin.
-    layout()->setContentsMargins(0, form == Form::Expanded ? 4 : 0, 0, 0);
+    layout()->setContentsMargins(0, form == Form::Expanded ? tightMargin : 0, 0, 0);
 }
 
 bool ActivityPane::event(QEvent* event)

@@ -2,6 +2,7 @@
 #include "trends/trendstrip.h"
 
 #include "common/figure.h"
+#include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
 #include "trends/activitytext.h"
 #include "trends/trendpaint.h"
@@ -113,7 +114,7 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
         tr("The clients that are known to wait. A dash means unknown, because clients that poll leave no sign."));
 
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 0, 4, 0);
+    row->setContentsMargins(controlSpacing, 0, tightMargin, 0);
     row->setSpacing(14);
     row->addWidget(m_rate);
     row->addWidget(m_waiting);

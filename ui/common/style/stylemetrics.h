@@ -9,10 +9,17 @@
 namespace lockscope {
 
 inline constexpr int controlRadius = 6;
+inline constexpr int dividerWidth = 1;
+/// Between parts of one control, or lines that belong together.
+inline constexpr int fineMargin = 2;
+/// Around a strip, or content that is already inside a pane.
+inline constexpr int tightMargin = 4;
 /// Around the content of a page or pane.
 inline constexpr int paneMargin = 12;
 /// Around the content of a dialog or card.
 inline constexpr int widePaneMargin = 16;
+/// Around content that has the whole window.
+inline constexpr int pageMargin = 24;
 /// Between neighboring controls.
 inline constexpr int controlSpacing = 8;
 

@@ -2,6 +2,7 @@
 #include "common/widgets/environmentstrip.h"
 
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/elidedlabel.h"
 
@@ -87,7 +88,7 @@ void EnvironmentStrip::setEnvironment(Environment environment, const QString& de
 {
     m_environment = environment;
     setDetail(detail);
-    m_row->setContentsMargins(wordWidth() + stripGap, 3, 8, 3);
+    m_row->setContentsMargins(wordWidth() + stripGap, tightMargin, controlSpacing, tightMargin);
     updateColors();
     setVisible(environment != Environment::Unspecified);
     updateGeometry();

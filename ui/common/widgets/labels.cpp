@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/labels.h"
 
+#include "common/style/stylemetrics.h"
+
 #include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -28,7 +30,7 @@ QLabel* headingLabel(const QString& text, QWidget* parent)
 {
     auto* label = new QLabel(text, parent);
     makeBold(label);
-    label->setContentsMargins(0, 8, 0, 2);
+    label->setContentsMargins(0, controlSpacing, 0, fineMargin);
     return label;
 }
 

@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "common/selectedperiod.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/asidelayout.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -91,7 +92,7 @@ MessageStrip::MessageStrip(QWidget* parent)
 
     m_texts->setSpacing(2);
     addParts(m_texts, { addParts(new QHBoxLayout, { { m_text, 1 }, { m_time, 0, Qt::AlignTop } }), m_detail });
-    addParts(paddedLayout<QHBoxLayout>(this, { 12, 8, 10, 8 }, 10),
+    addParts(paddedLayout<QHBoxLayout>(this, { paneMargin, controlSpacing, paneMargin, controlSpacing }, 10),
         { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(m_texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     hide();
