@@ -51,13 +51,6 @@
 <context>
     <name>lockscope::AnswerLine</name>
     <message numerus="yes">
-        <source>At least %Ln clients are waiting for %1.</source>
-        <translation>
-            <numerusform>At least %Ln client is waiting for %1.</numerusform>
-            <numerusform>At least %Ln clients are waiting for %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln more</source>
         <comment>findings</comment>
         <translation>
@@ -223,6 +216,20 @@
         <translation>
             <numerusform>%n wait ended without the lock after repeated attempts.</numerusform>
             <numerusform>%n waits ended without the lock after repeated attempts.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients were waiting</source>
+        <translation>
+            <numerusform>%n client was waiting</numerusform>
+            <numerusform>%n clients were waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n clients were waiting</source>
+        <translation>
+            <numerusform>at least %n client was waiting</numerusform>
+            <numerusform>at least %n clients were waiting</numerusform>
         </translation>
     </message>
 </context>

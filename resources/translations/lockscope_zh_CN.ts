@@ -1265,14 +1265,6 @@
         <translation>恢复锁(&amp;R)…</translation>
     </message>
     <message>
-        <source>Find hold&amp;ers and waiters</source>
-        <translation>查找持有者和等待者(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Show which clients hold the selected lock, and which wait for it</source>
-        <translation>显示哪些客户端持有所选的锁，哪些在等待</translation>
-    </message>
-    <message>
         <source>Presentation &amp;mode</source>
         <translation>投屏模式(&amp;M)</translation>
     </message>
@@ -1287,6 +1279,14 @@
     <message>
         <source>Expand the Activity pane; repeat to list the holds of all locks</source>
         <translation>展开“活动”窗格；再次使用可列出所有锁的持有记录</translation>
+    </message>
+    <message>
+        <source>Diagnos&amp;e this lock</source>
+        <translation>诊断此锁(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Trace the selected lock to find its holders, waiters and problems</source>
+        <translation>追踪所选的锁，以找出其持有者、等待者和问题</translation>
     </message>
 </context>
 <context>
@@ -2663,12 +2663,6 @@
         <source>Clients wait</source>
         <translation>客户端在等待</translation>
     </message>
-    <message numerus="yes">
-        <source>At least %Ln clients are waiting for %1.</source>
-        <translation>
-            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Quiet</source>
         <translation>无活动</translation>
@@ -2676,10 +2670,6 @@
     <message>
         <source>%1 has not been acquired since %2.</source>
         <translation>%1 自 %2 起未被获取过。</translation>
-    </message>
-    <message>
-        <source>The trace has found why clients waited for %1.</source>
-        <translation>追踪已找到客户端等待 %1 的原因。</translation>
     </message>
     <message>
         <source>Clients waited</source>
@@ -2755,6 +2745,38 @@
     <message>
         <source>Not listed</source>
         <translation>未列出</translation>
+    </message>
+    <message>
+        <source>Clients have been waiting for %1 since %2.</source>
+        <translation>自 %2 起，一直有客户端在等待 %1。</translation>
+    </message>
+    <message>
+        <source>Holds of %1 have been slower than usual since %2.</source>
+        <translation>自 %2 起，%1 的持有一直比平常慢。</translation>
+    </message>
+    <message>
+        <source>At %1, a trace found why clients waited for %2.</source>
+        <translation>%1 时，追踪找到了客户端等待 %2 的原因。</translation>
+    </message>
+    <message>
+        <source>The trace has found why clients wait for %1.</source>
+        <translation>追踪已找到客户端等待 %1 的原因。</translation>
+    </message>
+    <message>
+        <source>Slow holds</source>
+        <translation>持有缓慢</translation>
+    </message>
+    <message>
+        <source>%1 is held most of the time, mostly by a few holds of about %2 instead of %3.</source>
+        <translation>%1 大部分时间都被持有，主要是因为少数几次持有耗时约 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>All locks were last traced at %1.</source>
+        <translation>上次追踪所有锁的时间是 %1。</translation>
+    </message>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
     </message>
 </context>
 <context>
@@ -2953,10 +2975,6 @@
     <message>
         <source>No action is needed if the waiters are standby processes.</source>
         <translation>如果等待者是备用进程，则无需处理。</translation>
-    </message>
-    <message>
-        <source>Trace the lock to identify its holder and waiters.</source>
-        <translation>追踪该锁以确定其持有者和等待者。</translation>
     </message>
     <message numerus="yes">
         <source>%n locks like %1</source>
@@ -3288,22 +3306,6 @@
     <message>
         <source>commands keep failing with %1</source>
         <translation>命令持续因 %1 失败</translation>
-    </message>
-    <message>
-        <source>%1; ended when the lock expired</source>
-        <translation>%1；已随锁过期而结束</translation>
-    </message>
-    <message>
-        <source>%1; ended by a force-release</source>
-        <translation>%1；已通过强制释放结束</translation>
-    </message>
-    <message>
-        <source>%1; has ended</source>
-        <translation>%1；已结束</translation>
-    </message>
-    <message>
-        <source>%1; ended when the lock was released</source>
-        <translation>%1；已随锁释放而结束</translation>
     </message>
     <message>
         <source>The server has sent %1 %2 errors during the observation. It does not report which commands or clients received them.</source>
@@ -3833,16 +3835,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 seen working</source>
-        <comment>lock groups</comment>
-        <translation>%1 个运行正常</translation>
-    </message>
-    <message>
-        <source>%1 not verified</source>
-        <comment>lock groups</comment>
-        <translation>%1 个未验证</translation>
-    </message>
-    <message>
         <source>Lock groups: %1.</source>
         <translation>锁分组：%1。</translation>
     </message>
@@ -4338,11 +4330,6 @@
         <translation>客户端无法获取该锁。请延长观察时间以确认锁是否易手，或检查其持有者是否仍在运行。</translation>
     </message>
     <message>
-        <source>%1 with no unusual hold seen</source>
-        <comment>lock groups</comment>
-        <translation>%1 个未观察到异常持有</translation>
-    </message>
-    <message>
         <source>the job that holds the lock was not found</source>
         <translation>未找到持有该锁的任务</translation>
     </message>
@@ -4449,6 +4436,138 @@
     <message>
         <source>The other keys may be permanent claims, such as unique names. If they are locks, declare their group as a mutex.</source>
         <translation>其他键可能是永久占用，例如唯一名称。如果它们是锁，请将其分组声明为互斥锁。</translation>
+    </message>
+    <message>
+        <source>the holders waited for each other</source>
+        <translation>持有者曾相互等待</translation>
+    </message>
+    <message>
+        <source>the lock expired during the work</source>
+        <translation>锁曾在工作期间过期</translation>
+    </message>
+    <message>
+        <source>holds repeatedly expired instead of being released</source>
+        <translation>持有曾反复过期而未被释放</translation>
+    </message>
+    <message>
+        <source>the server refused writes, so no lock could be acquired</source>
+        <translation>服务器曾拒绝写入，因此无法获取任何锁</translation>
+    </message>
+    <message>
+        <source>commands kept failing</source>
+        <translation>命令曾持续失败</translation>
+    </message>
+    <message>
+        <source>holds kept expiring, and no release was seen</source>
+        <translation>持有曾不断过期，且未观察到释放</translation>
+    </message>
+    <message>
+        <source>clients waited although the lock was free</source>
+        <translation>锁空闲时客户端仍曾等待</translation>
+    </message>
+    <message>
+        <source>clients waited for a permit, and no holder returned one</source>
+        <translation>客户端曾等待许可，但没有持有者归还许可</translation>
+    </message>
+    <message>
+        <source>acquisitions failed because their TTL was invalid</source>
+        <translation>获取曾因 TTL 无效而失败</translation>
+    </message>
+    <message>
+        <source>the key kept clients out, and may have been a stuck lock</source>
+        <translation>该键曾阻挡客户端，可能是卡住的锁</translation>
+    </message>
+    <message>
+        <source>the lock was nearly always held, and most attempts were refused</source>
+        <translation>锁曾几乎一直被持有，多数尝试被拒绝</translation>
+    </message>
+    <message>
+        <source>the lock changed hands, but clients waited long</source>
+        <translation>锁曾易手，但客户端等待了很久</translation>
+    </message>
+    <message>
+        <source>clients were probably waiting</source>
+        <translation>当时可能有客户端在等待</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients were waiting</source>
+        <translation>
+            <numerusform>曾有 %n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n clients were waiting</source>
+        <translation>
+            <numerusform>曾有至少 %n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 %2 ago</source>
+        <comment>waiters and a time span</comment>
+        <translation>%1（%2前）</translation>
+    </message>
+    <message>
+        <source>the lock was free, but its queue did not move for at least %1</source>
+        <translation>锁当时空闲，但其队列至少 %1 没有推进</translation>
+    </message>
+    <message>
+        <source>the holder waited for its own lock</source>
+        <translation>持有者曾等待自己持有的锁</translation>
+    </message>
+    <message>
+        <source>the holder was gone</source>
+        <translation>持有者当时已不存在</translation>
+    </message>
+    <message>
+        <source>the lock was not renewed for at least %1</source>
+        <translation>锁曾至少 %1 未续期</translation>
+    </message>
+    <message>
+        <source>%1 held %2 and waited for %3.</source>
+        <translation>%1 曾持有 %2，并等待 %3。</translation>
+    </message>
+    <message>
+        <source>Diagnose the lock to identify its holder and waiters.</source>
+        <translation>诊断该锁以确定其持有者和等待者。</translation>
+    </message>
+    <message>
+        <source>lock scripts kept failing, because the key held another type of value</source>
+        <translation>锁脚本曾持续失败，因为该键存储了其他类型的值</translation>
+    </message>
+    <message>
+        <source>commands kept failing with %1</source>
+        <translation>命令曾持续失败，错误为 %1</translation>
+    </message>
+    <message>
+        <source>clients waited far longer than the lock was held</source>
+        <translation>客户端的等待时间曾远长于锁的持有时间</translation>
+    </message>
+    <message>
+        <source>clients waited for a semaphore that had no permits</source>
+        <translation>客户端曾等待没有许可的信号量</translation>
+    </message>
+    <message>
+        <source>%1; the holder may still be working</source>
+        <translation>%1；持有者可能仍在工作</translation>
+    </message>
+    <message>
+        <source>Without a message, a waiter sleeps until the TTL that it read has elapsed, or longer.</source>
+        <translation>如果收不到消息，等待者会一直休眠到它读到的 TTL 结束，甚至更久。</translation>
+    </message>
+    <message>
+        <source>%1 worked normally</source>
+        <comment>lock groups</comment>
+        <translation>%1 个运行正常</translation>
+    </message>
+    <message>
+        <source>%1 showed no unusual hold</source>
+        <comment>lock groups</comment>
+        <translation>%1 个未出现异常持有</translation>
+    </message>
+    <message>
+        <source>%1 could not be verified</source>
+        <comment>lock groups</comment>
+        <translation>%1 个无法验证</translation>
     </message>
 </context>
 <context>
@@ -5583,10 +5702,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>强制释放该锁之前，请检查持有者是否仍在运行。</translation>
     </message>
     <message>
-        <source>Trace the lock to see whether its holder is active and who is waiting.</source>
-        <translation>追踪该锁，以查看持有者是否活跃以及谁在等待。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -5687,10 +5802,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1前停止续期</translation>
     </message>
     <message>
-        <source>%1 during the hold</source>
-        <translation>持有期间 %1</translation>
-    </message>
-    <message>
         <source>%1, stored in the value</source>
         <translation>%1，存储在值中</translation>
     </message>
@@ -5741,6 +5852,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>These queued waiters belong to the same process: %1. If that process has stopped, each of them blocks the lock until its deadline. The command removes only the first, so inspect the lock again afterwards.</source>
         <translation>以下排队的等待者属于同一进程：%1。如果该进程已停止，每个等待者都会阻塞锁，直到其截止时间。该命令只移除第一个等待者，请在执行后再次检查此锁。</translation>
+    </message>
+    <message>
+        <source>during the hold</source>
+        <translation>在本次持有期间</translation>
+    </message>
+    <message>
+        <source>Diagnose the lock to see whether its holder is active and who is waiting.</source>
+        <translation>诊断该锁，以查看持有者是否活跃以及谁在等待。</translation>
     </message>
 </context>
 <context>
@@ -10080,6 +10199,26 @@ To declare what is normal for some keys, add lines like these to
         <translation>VIOLATED: %1（共 %2 次）
 </translation>
     </message>
+    <message>
+        <source>Usage: lockscope-cli manual bash|zsh|fish|man</source>
+        <translation>用法：lockscope-cli manual bash|zsh|fish|man</translation>
+    </message>
+    <message>
+        <source>complete commands, options and lock keys in this shell</source>
+        <translation>在当前 shell 中补全命令、选项和锁的键</translation>
+    </message>
+    <message>
+        <source>read the man page</source>
+        <translation>阅读 man 手册页</translation>
+    </message>
+    <message>
+        <source>shell completion and the man page</source>
+        <translation>shell 补全和 man 手册页</translation>
+    </message>
+    <message>
+        <source>use &apos;manual bash&apos;, &apos;manual zsh&apos; or &apos;manual fish&apos; for a completion script, and &apos;manual man&apos; for the man page</source>
+        <translation>请使用 &apos;manual bash&apos;、&apos;manual zsh&apos; 或 &apos;manual fish&apos; 获取补全脚本，使用 &apos;manual man&apos; 获取 man 手册页</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ClientTable</name>
@@ -10170,10 +10309,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>正在运行的追踪尚未发现针对此键的命令。</translation>
     </message>
     <message>
-        <source>Run a trace to see the commands that clients send for this key.</source>
-        <translation>运行追踪以查看客户端针对此键发送的命令。</translation>
-    </message>
-    <message>
         <source>No client used this key in the %1 after %2.</source>
         <translation>%2 之后的 %1 内，没有客户端使用此键。</translation>
     </message>
@@ -10186,8 +10321,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>追踪被拒绝，因此命令未知。</translation>
     </message>
     <message>
-        <source>Trace commands…</source>
-        <translation>追踪命令…</translation>
+        <source>Click Diagnose to see the commands that clients send for this key.</source>
+        <translation>点击“诊断”以查看客户端针对此键发送的命令。</translation>
     </message>
 </context>
 <context>
@@ -11483,6 +11618,42 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 is often free while clients wait, for %2% of the trace, because they sleep between their attempts.</source>
         <translation>客户端等待时 %1 经常处于空闲状态（占追踪时间的 %2%），因为客户端在两次尝试之间休眠。</translation>
     </message>
+    <message>
+        <source>At %1, %2 retried %3 without a pause.</source>
+        <translation>%1 时，%2 曾不间断地重试 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 held %3 far longer than usual.</source>
+        <translation>%1 时，%2 持有 %3 的时间远长于平常。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 was held far longer than the other keys of its group.</source>
+        <translation>%1 时，%2 被持有的时间远长于同组的其他键。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 passed the other clients over, by acquiring %3 again at once.</source>
+        <translation>%1 时，%2 总是立即再次获取 %3，抢在了其他客户端之前。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 had most of the waits of its group.</source>
+        <translation>%1 时，组内大部分等待都发生在 %2 上。</translation>
+    </message>
+    <message>
+        <source>At %1, some holds of %2 took far longer than usual.</source>
+        <translation>%1 时，%2 的部分持有耗时远长于平常。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 was nearly always held.</source>
+        <translation>%1 时，%2 几乎一直被持有。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 was often held.</source>
+        <translation>%1 时，%2 经常被持有。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 was often free while clients slept between their attempts.</source>
+        <translation>%1 时，%2 经常处于空闲状态，而客户端在两次尝试之间休眠。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -11657,6 +11828,10 @@ To declare what is normal for some keys, add lines like these to
         <source>As traced at %1.</source>
         <translation>以上为 %1 的追踪结果。</translation>
     </message>
+    <message>
+        <source>You have released this lock. To release it again, select it in the list.</source>
+        <translation>您已释放此锁。要再次释放，请在列表中选择它。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DamagedFile</name>
@@ -11796,6 +11971,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Quiet</source>
         <translation>无活动</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>告警</translation>
     </message>
 </context>
 <context>
@@ -15515,6 +15694,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Nothing to force-release</source>
         <translation>没有可强制释放的锁</translation>
     </message>
+    <message>
+        <source>Nothing was sent.</source>
+        <translation>未发送任何命令。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GoToTimeDialog</name>
@@ -16309,10 +16492,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1，直到 %2</translation>
     </message>
     <message>
-        <source>already held; open connections that can have acquired it: %1</source>
-        <translation>已被持有；可能获取了该锁的现有连接：%1</translation>
-    </message>
-    <message>
         <source>already held; no open connection can have acquired it</source>
         <translation>已被持有；现有连接都不可能是获取者</translation>
     </message>
@@ -16343,6 +16522,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Commands not shown: %1.</source>
         <translation>未显示的命令：%1。</translation>
+    </message>
+    <message>
+        <source>already held; one open connection is old enough to have acquired it</source>
+        <translation>已被持有；有一个现有连接建立得足够早，可能获取了该锁</translation>
+    </message>
+    <message>
+        <source>already held; %1 open connections are old enough to have acquired it</source>
+        <translation>已被持有；有 %1 个现有连接建立得足够早，可能获取了该锁</translation>
     </message>
 </context>
 <context>
@@ -16870,6 +17057,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Result</source>
         <translation>结论</translation>
     </message>
+    <message>
+        <source>alert not yet resolved</source>
+        <translation>告警尚未解除</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentNote</name>
@@ -17234,6 +17425,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Only the actions on %1 of %2 locks are listed. See the audit log for the others.</source>
         <translation>仅列出 %2 个锁中 %1 个锁的操作。其余操作请查看审计日志。</translation>
+    </message>
+    <message>
+        <source>last seen held at %1</source>
+        <translation>最后一次观察到被持有是在 %1</translation>
     </message>
 </context>
 <context>
@@ -20400,10 +20595,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>测试此锁</translation>
     </message>
     <message>
-        <source>Diagnose…</source>
-        <translation>诊断…</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>历史</translation>
     </message>
@@ -20444,6 +20635,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The finding about %1 no longer applies.</source>
         <translation>关于 %1 的发现已不再适用。</translation>
+    </message>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
     </message>
 </context>
 <context>
@@ -21592,6 +21787,18 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>%Ln 个锁</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The holder of %1 is not selected</source>
+        <translation>尚未选择 %1 的持有者</translation>
+    </message>
+    <message>
+        <source>The holder of %1 has changed</source>
+        <translation>%1 的持有者已变更</translation>
+    </message>
+    <message>
+        <source>Select the new holder, or cancel.</source>
+        <translation>请选择新持有者，或取消操作。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseList</name>
@@ -22106,10 +22313,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>追踪之后持有者已变更。</translation>
     </message>
     <message>
-        <source>Click Show to see the current holder, or run a new trace.</source>
-        <translation>点击“显示”查看当前持有者，或重新追踪。</translation>
-    </message>
-    <message>
         <source>There is nothing to release: no matching lock is currently listed.</source>
         <translation>没有可释放的锁：当前列表中没有匹配的锁。</translation>
     </message>
@@ -22122,8 +22325,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>请重新选择该锁。</translation>
     </message>
     <message>
-        <source>A trace is not available.</source>
-        <translation>无法进行追踪。</translation>
+        <source>Diagnose is not available.</source>
+        <translation>无法进行诊断。</translation>
+    </message>
+    <message>
+        <source>Click Show to see the current holder, or diagnose the lock again.</source>
+        <translation>点击“显示”查看当前持有者，或重新诊断该锁。</translation>
     </message>
 </context>
 <context>
@@ -24752,8 +24959,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>强制释放…</translation>
     </message>
     <message>
-        <source>Find holders and waiters…</source>
-        <translation>查找持有者和等待者…</translation>
+        <source>Diagnose…</source>
+        <translation>诊断…</translation>
     </message>
 </context>
 <context>
@@ -25063,6 +25270,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Use h&amp;ost names from a file…</source>
         <translation>使用文件中的主机名(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Zoomed in</source>
+        <translation>已放大</translation>
     </message>
 </context>
 <context>
@@ -28471,10 +28682,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
     </message>
     <message>
-        <source>The lock changed holders after you selected it. If you continue, the new holder&apos;s lock will be released.</source>
-        <translation>在您选中此锁之后，其持有者已变更。如果继续，将释放新持有者的锁。</translation>
-    </message>
-    <message>
         <source>The lock is now held by %1. It will be released regardless of who holds it.</source>
         <translation>该锁现由 %1 持有。无论持有者是谁，该锁都会被释放。</translation>
     </message>
@@ -28513,6 +28720,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holders</source>
         <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Old token</source>
+        <translation>原令牌</translation>
+    </message>
+    <message>
+        <source>You have selected the new holder.</source>
+        <translation>您已选择新持有者。</translation>
     </message>
 </context>
 <context>
@@ -29038,10 +29253,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>MONITOR 未运行。发现的锁：%1。</translation>
     </message>
     <message>
-        <source>Clients are waiting for %1, but the holder has not accessed this lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
-        <translation>有客户端正在等待 %1，但其持有者已至少 %2未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
-    </message>
-    <message>
         <source>This may be a deadlock: the holder of %1 is also inactive, and each holder may be waiting for the other&apos;s lock. To check, take thread dumps of the waiters. A trace can confirm a deadlock only if the holders renew their locks.</source>
         <translation>可能发生了死锁：%1 的持有者同样不活跃，双方可能都在等待对方的锁。请获取等待者的线程转储进行核实。只有持有者为锁续期时，追踪才能确认死锁。</translation>
     </message>
@@ -29419,20 +29630,28 @@ To declare what is normal for some keys, add lines like these to
         <source>A lock may be unrecognized if neither its name nor its value suggests a lock. To name it, use trace --key KEY, or run families --mark KEY lock.</source>
         <translation>如果名称和值都不像锁，该锁可能未被识别。要指定该锁，请使用 trace --key KEY，或运行 families --mark KEY lock。</translation>
     </message>
+    <message>
+        <source>Attempts to acquire %1 were refused, and the holder did not access this lock for at least %2.</source>
+        <translation>获取 %1 的尝试被拒绝，且其持有者至少 %2未访问该锁。</translation>
+    </message>
+    <message>
+        <source>Clients waited for %1, and the holder did not access this lock for at least %2.</source>
+        <translation>有客户端曾等待 %1，且其持有者至少 %2未访问该锁。</translation>
+    </message>
+    <message>
+        <source>The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
+        <translation>持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
+    </message>
+    <message>
+        <source>the MONITOR output contains script calls, but not the commands that the scripts ran, and the server&apos;s error counts rose (%1). Those scripts may fail before their first command, or an ACL may deny that command. Check ACL LOG and the application&apos;s log</source>
+        <translation>MONITOR 输出包含脚本调用，但不包含脚本执行的命令，同时服务器的错误计数上升（%1）。这些脚本可能在执行第一条命令之前就已失败，也可能是 ACL 拒绝了该命令。请检查 ACL LOG 和应用日志</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
     <message>
         <source>Duration:</source>
         <translation>时长：</translation>
-    </message>
-    <message>
-        <source>Start trace</source>
-        <translation>开始追踪</translation>
-    </message>
-    <message>
-        <source>Cancel trace</source>
-        <translation>取消追踪</translation>
     </message>
     <message>
         <source> s</source>
@@ -29443,16 +29662,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>追踪时长</translation>
     </message>
     <message>
-        <source>Progress of the trace</source>
-        <translation>追踪进度</translation>
-    </message>
-    <message>
         <source>Measuring the server&apos;s traffic and free memory…</source>
         <translation>正在测量服务器的流量和可用内存…</translation>
-    </message>
-    <message>
-        <source>Trace despite the risk</source>
-        <translation>忽略风险并追踪</translation>
     </message>
     <message>
         <source>Run MONITOR without the load check</source>
@@ -29467,8 +29678,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>正在检查负载…</translation>
     </message>
     <message>
-        <source>Tracing, %1 of %2 s</source>
-        <translation>正在追踪，%1/%2 秒</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Diagnose despite the risk</source>
+        <translation>忽略风险并诊断</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Diagnose %1?</source>
+        <translation>诊断 %1？</translation>
+    </message>
+    <message>
+        <source>Diagnose all locks?</source>
+        <translation>诊断所有锁？</translation>
     </message>
 </context>
 <context>
@@ -29547,10 +29774,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>JSON (*.json)</translation>
     </message>
     <message>
-        <source>There is no report to save. Run a trace first.</source>
-        <translation>没有可保存的报告。请先运行追踪。</translation>
-    </message>
-    <message>
         <source>Saved the report as %1.</source>
         <translation>报告已保存为 %1。</translation>
     </message>
@@ -29569,10 +29792,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Clients and findings</source>
         <translation>客户端和发现</translation>
-    </message>
-    <message>
-        <source>Redis does not record which clients hold a lock or wait for it. A brief trace finds them.</source>
-        <translation>Redis 不记录哪些客户端持有锁或等待锁。短暂的追踪可以找出它们。</translation>
     </message>
     <message>
         <source>Without MONITOR, only tokens can name the holders, and Redis does not record who waits.</source>
@@ -29595,18 +29814,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>令牌未标明持有者，而 Redis 也不记录谁在等待。</translation>
     </message>
     <message>
-        <source>Trace &amp;again…</source>
-        <translation>重新追踪(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Find holders and &amp;waiters…</source>
-        <translation>查找持有者和等待者(&amp;W)…</translation>
-    </message>
-    <message>
-        <source>Traces the server for %1.</source>
-        <translation>对服务器追踪 %1。</translation>
-    </message>
-    <message>
         <source>About this trace</source>
         <translation>关于此次追踪</translation>
     </message>
@@ -29617,6 +29824,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Traced from %1 to %2.</source>
         <translation>追踪时间为 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose…</source>
+        <translation>诊断(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Tracing, %1 of %2 s</source>
+        <translation>正在追踪，%1/%2 秒</translation>
+    </message>
+    <message>
+        <source>Redis does not record which clients hold a lock or wait for it.</source>
+        <translation>Redis 不记录哪些客户端持有锁或等待锁。</translation>
+    </message>
+    <message>
+        <source>%1 Click Diagnose to find the clients.</source>
+        <translation>%1点击“诊断”以找出这些客户端。</translation>
+    </message>
+    <message>
+        <source>There is no report to save. Click Diagnose first.</source>
+        <translation>没有可保存的报告。请先点击“诊断”。</translation>
     </message>
 </context>
 <context>

@@ -55,7 +55,7 @@ struct ChartedPage {
             add({ .worker = 3 - i % 3 });
     }
 
-    [[nodiscard]] bool open()
+    void showAt(qint64 focusMs)
     {
         staged.finish(nextMs);
         if (file.isEmpty())
@@ -64,7 +64,12 @@ struct ChartedPage {
         page.setUsualPeriod(900'000);
         page.resize(1200, 640);
         page.show();
-        page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, 0);
+        page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, focusMs);
+    }
+
+    [[nodiscard]] bool open()
+    {
+        showAt(0);
         page.findChild<QTabWidget*>()->setCurrentWidget(page.holds());
         return QTest::qWaitFor(
                    [this] { return view.picture().chart && page.findChild<QWidget*>(u"periodCard"_s)->isVisible(); },
@@ -317,16 +322,15 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
 void HoldChartTest::theListNamesOnlyAPeriodThatIsShown()
 {
     ChartedPage shop(isRecorded());
-    shop.addUsual(100);
-    const StagedHold expired = shop.add({ .lengthMs = 3000, .ended = HoldEnd::Expired });
-    shop.nextMs += 150'000;
-    shop.add({ .lengthMs = 3000, .ended = HoldEnd::Expired });
-    QVERIFY(shop.open());
-    auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
-    QVERIFY(presets->currentIndex() >= 0);
+    StagedHold latest;
+    for (int i = 0; i < 9; ++i) {
+        latest = shop.add({ .lengthMs = 3000, .ended = HoldEnd::Expired });
+        shop.nextMs += 16'000;
+    }
 
-    // The page opens at the expiry, and the list then offers the whole period.
-    shop.page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, expired.fromMs + 3000);
+    // The page opens at one expiry, and the list then offers the whole period.
+    shop.showAt(latest.fromMs + latest.lengthMs);
+    auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
     QTRY_COMPARE_WITH_TIMEOUT(presets->currentIndex(), -1, chartPatience);
     QVERIFY(shop.view.axis().length() < 75'000);
 
