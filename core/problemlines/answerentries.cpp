@@ -74,8 +74,9 @@ struct GroupNews {
         const Slowdown& slowdown = *row->slowdown;
         const bool isOver = trend && trend->slow.endedMs > slowdown.untilMs;
         // If a worker acquires its lock again at once with the same token, a busy watch takes several holds for one.
-        const bool mayBeMergedHolds = row->busy >= 0.8 && slowdown.factor() < 10
-            && (slowdown.oneIn > 1 || (trend && repeatsItsTokens(trend->family)));
+        const bool isSlightMinority = slowdown.oneIn > 1 && slowdown.factor() < 10;
+        const bool mayBeMergedHolds
+            = row->busy >= 0.8 && (isSlightMinority || (trend && repeatsItsTokens(trend->family)));
         return !isOver && (!mayBeMergedHolds || isWaitedFor());
     }
 };
