@@ -130,6 +130,8 @@ KeyWaits::Failure KeyWaits::noteFailure(
     trail.addAttempt(effect, m_meter.generation());
     wait.hasAskedTwice = wasAsleep && trail.isRetrying(nowUs) && effect.isAtomic && retry.pauseUs < traceSecond / 4;
     wait.presumeSleep(effect, retry);
+    if (wait.isAmbiguous && wait.attempts == 2 && effect.kind == LockEffect::Kind::Check && !effect.asksToAcquire)
+        failure.provenUs = wait.sinceUs;
     describeAttempt(wait, effect, token, isAmbiguous);
     wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
     wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || trail.isRetrying(nowUs));
@@ -143,7 +145,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
     trail.isAmbiguous = isAmbiguous && (trail.count == 1 || trail.isAmbiguous);
     trail.mayHaveAcquired = !isStateKnown && token.isDistinct && effect.kind == LockEffect::Kind::Attempt;
     failure.isRefusal = !isAmbiguous || wait.attempts != 1;
-    addRefusals(wait.clientId, failure.isRefusal ? 1 : 0);
+    addRefusals(wait.clientId, int(failure.isRefusal) + int(failure.provenUs != 0));
     m_refusalsOnHold += failure.isRefusal ? 1 : 0;
     failure.repeatsUniqueToken = token.isGenerated && trail.count >= 3 && !isAmbiguous;
     return failure;
@@ -276,6 +278,12 @@ bool KeyWaits::takePossibleAcquisition(quint64 tokenId)
 {
     const auto found = m_trails.find(tokenId);
     return found != m_trails.end() && std::exchange(found->second.mayHaveAcquired, false);
+}
+
+bool KeyWaits::takeUnusedRefusal(quint64 tokenId)
+{
+    const auto found = m_trails.find(tokenId);
+    return found != m_trails.end() && std::exchange(found->second.isUnused, false);
 }
 
 void KeyWaits::dropPossibleAcquisitions()

@@ -15,6 +15,7 @@ public:
         const TracedWait* busyWait = nullptr; ///< set if the client retries too fast; valid until the next call
         bool isBusyByToken = false;
         bool isRefusal = false; ///< false for the first of several ambiguous attempts
+        qint64 provenUs = 0; ///< the time of that first attempt, if this is the second; both now count as refused
     };
 
     /// The clients that kept trying, and then left without the lock.
@@ -72,6 +73,8 @@ public:
     /// Clears and returns TokenTrail::mayHaveAcquired of the token.
     bool takePossibleAcquisition(quint64 tokenId);
     void dropPossibleAcquisitions();
+    /// Clears and returns TokenTrail::isUnused of the token.
+    bool takeUnusedRefusal(quint64 tokenId);
     /// The earliest attempt at or after `timeUs` that may have succeeded; null if there is none.
     [[nodiscard]] const TokenTrail* firstPossibleAcquisition(qint64 timeUs) const;
     /// The last attempt of a client that then stopped retrying, so that it may have acquired the key while the state

@@ -151,6 +151,7 @@ void TokenTrail::addAttempt(const LockEffect& effect, quint64 currentGeneration)
     if (!token.isGenerated && effect.timeUs - sinceUs < sameTimestampUs)
         longestGapUs = 0;
     ++count;
+    isUnused = true;
     generation = currentGeneration;
     lastUs = effect.timeUs;
     expiresUs = effect.expiresUs;

@@ -144,6 +144,7 @@ struct TokenTrail {
     qint32 retries = 0; ///< of that request
     bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
     bool isAmbiguous = false; ///< each of its attempts could also be a refused renewal
+    bool isUnused = false; ///< no release or renewal has passed the token since its last attempt
 
     void addAttempt(const LockEffect& effect, quint64 currentGeneration);
     /// Whether one thread has repeated the token, and is likely to do so again.

@@ -614,11 +614,11 @@ void FactSheetTest::lateScriptsAreNoRefusals_data()
     QTest::addColumn<int>("refusals");
     QTest::newRow("known to be free") << true << QByteArray() << 0;
     QTest::newRow("found to be free") << false << QByteArray() << 0;
-    QTest::newRow("known to be held") << true << QByteArray(sheetToken) << 3;
-    QTest::newRow("found to be held") << false << QByteArray(sheetToken) << 3;
+    QTest::newRow("known to be held") << true << QByteArray(sheetToken) << 4;
+    QTest::newRow("found to be held") << false << QByteArray(sheetToken) << 4;
 }
 
-/// The first script may be a renewal in any state, so it never counts.
+/// The first script may be a renewal in any state, so it counts only once the second has been refused.
 void FactSheetTest::lateScriptsAreNoRefusals()
 {
     QFETCH(bool, isReadFirst);
