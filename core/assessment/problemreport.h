@@ -36,6 +36,10 @@ struct PeriodValues {
     QStringList alerts {}; ///< the names of the alert rules that a recorder saw firing for it
     ExpiryRecord expiries {}; ///< of the group of a short lease, if a watch has seen it expire
     qint64 lastSeenMs = 0; ///< of a remembered problem, or the latest expiry after a trace; wall clock
+    // findFaultyHolds() sets these three for expiries and losses.
+    QByteArray shownKey {}; ///< a key with a traced hold that ended that way; empty if there is none
+    HoldFault holdFault = HoldFault::None; ///< of that hold
+    bool awaitsHold = false; ///< the problem recurs, and the running trace has not seen a whole hold of it
 };
 
 /// One cause, with all the locks that it affects. A value.

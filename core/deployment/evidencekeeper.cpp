@@ -26,15 +26,14 @@ constexpr qsizetype mostDiscoveredLocks = 200;
 /// Locks that change hands faster than this are not worth adding to the watch.
 constexpr qint64 shortestDiscoveredHoldMs = 3000;
 
-/// Whether the key was released repeatedly, or was released after it had kept another client out.
+} // namespace
+
 bool isUsedAsLockInTrace(const TracedLock& lock)
 {
     const bool isReleased = lock.releases >= (lock.failedAttempts > 0 ? 1 : threshold::conclusiveReleases);
     const bool isData = lock.holdsData || lock.hasDataValue || lock.isUsedAsThrottle;
     return lock.acquisitions > 0 && isReleased && !isData && mayNameUsedLock(lock.key);
 }
-
-} // namespace
 
 bool wasTracedAsBlocking(const LockPlace& place, const HoldEvidence& hold)
 {

@@ -15,6 +15,9 @@ class WatchEngine;
 
 class UsedLockKeys;
 
+/// Whether the key was released repeatedly, or was released after it had kept another client out. A live trace
+/// remembers such a key as a lock. A pure function.
+[[nodiscard]] bool isUsedAsLockInTrace(const TracedLock& lock);
 /// Whether the trace behind `hold` has found that this key keeps clients out. A pure function.
 [[nodiscard]] bool wasTracedAsBlocking(const LockPlace& place, const HoldEvidence& hold);
 

@@ -2,17 +2,11 @@
 #pragma once
 
 #include "assessment/card/cardparts.h"
+#include "locks/evidence/shownhold.h"
 
 // The one description of a lock, a group or a selection. Front ends only lay it out. Pure functions, for any thread.
 
 namespace lockscope {
-
-/// Which hold a card shows step by step, if a trace has seen it.
-enum class ShownHold : quint8 {
-    None,
-    Current,
-    Odd, ///< the hold that went wrong, or else the current one
-};
 
 /// A value. No part repeats a value of another, except for the steps and the row.
 struct LockCard {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/shownhold.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -70,6 +72,7 @@ struct Lead {
     qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did
     bool lacksPermits = false; ///< WaitedWhileFree: each of the keys is a semaphore without permits, and so is not free
     bool isAgeProven = true; ///< open holds: false if `durationMs` may be too high
+    HoldFault holdFault = HoldFault::None; ///< Expiries: of the traced hold that is shown
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not
     qint64 stoppedGroups = 0; ///< their number, in the one lead that stands for all of them; else 0
