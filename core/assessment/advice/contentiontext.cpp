@@ -209,6 +209,9 @@ QString contentionNextStep(const ContentionGroup& group)
                                        "rule out a single worker, give each process its own client name.");
     case ContentionCause::AlwaysHeld:
     case ContentionCause::OftenHeld:
+        if (group.topKey.isKept || group.topKey.holds == 0)
+            return ContentionCauseText::tr("The trace saw no hold from its acquisition to its release. Check that the "
+                                           "holders release the lock.");
         return ContentionCauseText::tr("Shorten the work under the lock, or use finer-grained locks. More workers "
                                        "would only wait longer.");
     case ContentionCause::RareRetries:

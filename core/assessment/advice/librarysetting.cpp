@@ -16,7 +16,8 @@ struct SettingText {
 QString settingForStuckHold(const LockRecord& lock, const LibraryHabits& habits)
 {
     if (!lock.hasDeadline() && habits.alwaysSetsTtl)
-        return SettingText::tr("This library always sets a TTL, so find out which client has removed it.");
+        return SettingText::tr("This library always sets a TTL in its current versions. Look for an older version, or "
+                               "for a client that has removed the TTL.");
     if (habits.ttlSetting.isEmpty())
         return {};
     if (!lock.hasDeadline())
