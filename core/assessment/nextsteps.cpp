@@ -3,6 +3,7 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/advice/blockedholder.h"
+#include "assessment/advice/faultyholds.h"
 #include "assessment/advice/fittingrole.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/advice/repeatedstep.h"
@@ -414,6 +415,12 @@ NextStep stepForRefusingKey(const Problem& problem, const CommandTarget& target)
 /// For a problem that no release can solve.
 NextStep adviceStep(const Problem& problem, const CommandTarget& target)
 {
+    // The steps of the hold are printed above the advice. A leader and a holder that never releases stop on purpose.
+    const HoldFault fault = problem.values.holdFault;
+    const bool mayStopOnPurpose = problem.rule == Rule::LeaderExpired || problem.rule == Rule::NeverReleased;
+    if (fault == HoldFault::WrongToken || (fault == HoldFault::StoppedRenewing && !mayStopOnPurpose))
+        return { holdFaultAdvice(fault), {} };
+
     switch (problem.rule) {
     case Rule::WritesRefused:
     case Rule::CommandErrors:
@@ -640,8 +647,11 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
         = problem.remembered ? rememberedSteps(problem, target, size) : observedSteps(problem, target, size);
     // A declaration silences the problem, so it stays the last resort.
     const bool endsWithDeclaration = !steps.isEmpty() && !steps.constLast().declaration.isEmpty();
-    if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty()) {
-        const NextStep step { .text = setting, .command = {}, .namesCause = isLibrarySettingTheCause(problem) };
+    if (const QString setting = librarySettingAdvice(problem);
+        !setting.isEmpty() && problem.values.holdFault != HoldFault::WrongToken) {
+        const NextStep step { .text = setting,
+            .command = {},
+            .namesCause = isLibrarySettingTheCause(problem) && problem.values.holdFault == HoldFault::None };
         steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), step);
     }
 

@@ -62,6 +62,9 @@ bool isLossExplained(const TraceReport& report, const TracedLock& lock)
 
 bool hasObservedWarning(const ProblemReport& report, Milliseconds observed)
 {
+    if (std::ranges::any_of(report.problems, [](const Problem& problem) { return problem.values.awaitsHold; }))
+        return false;
+
     return std::ranges::any_of(report.problems, [&](const Problem& problem) {
         const Assessment& verdict = problem.verdict;
         return problem.severity != TraceSeverity::Info && !verdict.isPresumed && !problem.remembered

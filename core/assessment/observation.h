@@ -20,8 +20,8 @@ struct ObservationTime {
     [[nodiscard]] bool isMinimumOver() const { return elapsed >= Milliseconds(8000); }
 };
 
-/// Whether a warning of the report rests on its latest `observed` time, and not only on what was known before. A
-/// diagnosis without such a warning uses all of its time.
+/// Whether a warning of the report rests on its latest `observed` time, and not only on what was known before, and
+/// no recurring expiry or loss still lacks a hold that proves it. Until then, a diagnosis uses all of its time.
 [[nodiscard]] bool hasObservedWarning(const ProblemReport& report, Milliseconds observed);
 /// Whether observing this hold until the limit could change its verdict. `isTraced` says whether MONITOR is running.
 [[nodiscard]] bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/faultyholds.h"
 #include "assessment/advice/tracerefusal.h"
 #include "assessment/observation.h"
 #include "base/errortext.h"
@@ -58,6 +59,21 @@ void observeUntil(Session& session, Milliseconds limit, const std::function<bool
     session.run(loop);
     if (catchesStops)
         std::signal(SIGTSTP, SIG_DFL);
+}
+
+/// Without a live view, says once which hold keeps the diagnosis running. The result must outlive the trace.
+std::unique_ptr<QTimer> announceAwaitedHold(Session& session, const DiagnosisFeed& run)
+{
+    auto timer = std::make_unique<QTimer>();
+    timer->callOnTimeout(timer.get(), [&session, &run, check = timer.get()] {
+        if (const QString text = awaitedHoldText(run.period().problems()); !text.isEmpty()) {
+            session.note(text);
+            check->stop();
+        }
+    });
+    if (!LiveView::isPossible(session))
+        timer->start(4s);
+    return timer;
 }
 
 /// A key that does not reply in time keeps the facts that the observation has.
@@ -198,6 +214,7 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, LiveView& view
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
         view.show(Cli::tr("Observing locks with MONITOR"), m_request.duration);
         view.finishOnEnter([&run] { run.period().finish(); });
+        const std::unique_ptr<QTimer> announcement = announceAwaitedHold(session, run);
         return runTrace(session, m_request);
     });
     view.setRemark({});

@@ -13,6 +13,7 @@
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/tracesteps.h"
+#include "deployment/evidencekeeper.h"
 #include "deployment/tracecapture.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/tracehtml.h"
@@ -264,7 +265,8 @@ void TraceCommand::offerLocks(Session& session, const TraceReport& report)
     for (const TracedLock& lock : report.locks) {
         // A mark would offer application data for release.
         const bool isUsable = !lock.holdsData && lock.wrongTypeCalls == 0;
-        if (lock.isRecognised || !isUsable || !lock.hasActivity() || ++offered > 3)
+        const bool isListed = lock.isRecognised || isUsedAsLockInTrace(lock);
+        if (isListed || !isUsable || !lock.hasActivity() || ++offered > 3)
             continue;
         const QString command = SuggestedCommand("families")
                                     .option("mark", lock.key)

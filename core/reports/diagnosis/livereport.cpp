@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/livereport.h"
 
+#include "assessment/advice/faultyholds.h"
 #include "assessment/holdage.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/thresholds.h"
@@ -255,6 +256,7 @@ QStringList liveReportLines(const LiveSources& sources, int cells)
     if (const qsizetype rest = std::ssize(all) - shown; rest > 0)
         lines += LiveReportText::tr("%n more groups are not shown.", nullptr, pluralCount(rest));
 
+    lines += awaitedHoldText(sources.report);
     lines += sources.answer ? liveMatchesText(*sources.answer, entries) : QString();
 
     // A group with an entry can still count as healthy, because no rule has decided yet.

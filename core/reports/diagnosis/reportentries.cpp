@@ -92,7 +92,7 @@ private:
     const bool m_isForScript;
     const int m_cells;
     QHash<LockPlace, qsizetype> m_sectionOfLock; // of the problems with one key
-    QSet<std::pair<const FactSheet*, int>> m_shownHolds; // each with its ShownHold
+    QList<std::pair<const FactSheet*, HoldStepTable>> m_shownHolds;
     QSet<const FactSheet*> m_shown;
     IncidentEntries m_entries;
 };
@@ -158,9 +158,9 @@ QList<CardLine> DiagnosisEntryWriter::bodyOf(
 
     const FactSheet* sheet = place ? findFactSheet(m_incident.facts, place->first, place->second) : nullptr;
     const HoldStepTable table = holdStepTable(sheet, card.shownHold);
-    if (table.rows.isEmpty() || m_shownHolds.contains({ sheet, int(card.shownHold) }))
+    if (table.rows.isEmpty() || m_shownHolds.contains(std::pair(sheet, table)))
         return descriptionOf(card);
-    m_shownHolds.insert({ sheet, int(card.shownHold) });
+    m_shownHolds.append({ sheet, table });
     m_entries.showsMistake = m_entries.showsMistake || table.showsMistake;
 
     const bool hasCommands
@@ -200,7 +200,7 @@ void DiagnosisEntryWriter::joinEntry(IncidentSection& section, const LockCard& c
     // The entry's steps may be those of another hold, and then they do not prove this problem.
     for (const CardEvidence& line : card.evidence) {
         if (line.topic == EvidenceTopic::Sentence && line.isDecisive
-            && !m_shownHolds.contains({ sheet, int(card.shownHold) }))
+            && !m_shownHolds.contains(std::pair(sheet, holdStepTable(sheet, card.shownHold))))
             lines.append({ {}, line.text });
     }
 

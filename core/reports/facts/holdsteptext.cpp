@@ -43,6 +43,18 @@ constexpr std::array<StepOutcomeRow, size_t(StepOutcome::Disappeared) + 1> stepO
     { "disappeared", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "disappeared by then") },
 } };
 
+constexpr std::array<StepOutcomeRow, size_t(StepDetail::UnseenToken) + 1> stepDetailRows { {
+    { "", "" },
+    { "flush", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "in a flush") },
+    { "invalid_ttl", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "the server rejects its TTL") },
+    { "wrong_type", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "the key has another type") },
+    { "former_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "its hold had ended") },
+    { "just_refused_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "right after its token was refused") },
+    { "refused_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "token of an earlier refused attempt") },
+    { "reused_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "reuses the token of a refused attempt") },
+    { "unseen_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "no traced attempt had this token") },
+} };
+
 /// Null if there is none. It belongs to `sheet`.
 const HoldExcerpt* shownExcerpt(const FactSheet* sheet, ShownHold shown)
 {
@@ -54,6 +66,8 @@ const HoldExcerpt* shownExcerpt(const FactSheet* sheet, ShownHold shown)
     const bool predatesHold = ageMs >= 1000 && sheet->holder && sheet->holder->heldMs < ageMs;
 
     const HoldExcerpts& holds = *sheet->activity->holds;
+    if (shown > ShownHold::Odd)
+        return holds.faulty(shown).steps.isEmpty() ? nullptr : &holds.faulty(shown);
     if (shown == ShownHold::Odd && !holds.odd.steps.isEmpty())
         return &holds.odd;
     return holds.current.steps.isEmpty() || predatesHold ? nullptr : &holds.current;
@@ -105,6 +119,10 @@ QString stepOutcomeText(const HoldStep& step, bool showsTtl, bool showsEnd)
         text = HoldStepWords::tr("%1, TTL %2").arg(text, measuredLengthText(step.ttlMs));
     if (showsEnd && step.count > 1 && stepTimeText(step.untilMs) != stepTimeText(step.atMs))
         text = HoldStepWords::tr("%1, until %2").arg(text, stepTimeText(step.untilMs));
+    if (step.detail != StepDetail::None)
+        text = HoldStepWords::tr("%1 (%2)").arg(text, HoldStepWords::tr(stepDetailRows[size_t(step.detail)].text));
+    if (step.isOfSuccessor)
+        text = HoldStepWords::tr("%1 (%2)").arg(text, HoldStepWords::tr("next holder"));
     return text;
 }
 
@@ -145,9 +163,52 @@ HoldStepRow holdStepRow(const HoldStep& step, const HoldExcerpt& excerpt)
         row.command += QStringLiteral(" \u2026");
     if (step.isMistake || step.outcome == StepOutcome::Deleted)
         row.tone = CardTone::Critical;
-    else if (step.outcome > StepOutcome::Released || step.outcome == StepOutcome::Failed)
+    else if (step.outcome > StepOutcome::Released || step.outcome == StepOutcome::Failed
+        || step.detail == StepDetail::InvalidTtl)
         row.tone = CardTone::Warning;
     return row;
+}
+
+/// The row before the acquisition. The earlier attempts may have had other tokens, so it has no letter.
+HoldStepRow holderWaitRow(const HoldExcerpt& excerpt)
+{
+    const HolderWait& wait = excerpt.wait;
+    const QString length = measuredLengthText(wait.lengthUs / 1000);
+    QString outcome = wait.refusals == 1 ? HoldStepWords::tr("waited, refused once")
+                                         : HoldStepWords::tr("waited, refused %1 times").arg(wait.refusals);
+    if (!wait.isCertain)
+        outcome = HoldStepWords::tr("probably %1").arg(outcome);
+
+    const HoldStep& acquisition = excerpt.steps.constFirst();
+    return { u'-' + length, stepClientText(acquisition, excerpt), acquisition.command, outcome, outcome };
+}
+
+QStringList holdStepNotes(const HoldExcerpt& excerpt)
+{
+    QStringList notes;
+    // After a failed release, the holder had no reason to renew.
+    if (excerpt.renewal == HoldRenewal::Never && excerpt.fault != HoldFault::WrongToken)
+        notes += HoldStepWords::tr("The holder never renewed during this hold.");
+    else if (excerpt.renewal == HoldRenewal::Stopped)
+        notes += HoldStepWords::tr("The holder stopped renewing after %1.").arg(stepTimeText(excerpt.renewedMs));
+
+    if (excerpt.hasConstantToken)
+        notes += HoldStepWords::tr("The lock's value does not identify its holder.");
+    if (excerpt.omittedCommands > 0)
+        notes += HoldStepWords::tr("Commands not shown: %1.").arg(excerpt.omittedCommands);
+    return notes;
+}
+
+void writeHolderWait(JsonWriter& json, const HolderWait& wait)
+{
+    if (wait.refusals == 0)
+        return;
+
+    json.beginObject("hold_wait");
+    json.field("waited_ms", wait.lengthUs / 1000);
+    json.field("count", qint64(wait.refusals));
+    json.field("certain", wait.isCertain);
+    json.endObject();
 }
 
 QString usualHoldText(const UsualHold& usual)
@@ -172,8 +233,11 @@ HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
     HoldStepTable table { .title
         = (isFound ? HoldStepWords::tr("The hold, as traced from %1") : HoldStepWords::tr("The hold at %1"))
               .arg(wallTimeText(excerpt->sinceMs).section(u'.', 0, -2)),
+        .notes = holdStepNotes(*excerpt),
         .usual = usualHoldText(sheet->activity->holds->usual),
         .showsMistake = std::ranges::any_of(excerpt->steps, &HoldStep::isMistake) };
+    if (excerpt->wait.refusals > 0)
+        table.rows += holderWaitRow(*excerpt);
     for (const HoldStep& step : excerpt->steps)
         table.rows += holdStepRow(step, *excerpt);
 
@@ -182,8 +246,6 @@ HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
         = sheet->holder && sheet->holder->isConnected.value_or(false) && !sheet->holder->isConnectionProbable;
     if (isFound && (isConnected || showsEarlierHolder(*excerpt)))
         table.rows.first().outcome = alreadyHeldText({});
-    if (excerpt->omittedCommands > 0)
-        table.notes += HoldStepWords::tr("Commands not shown: %1.").arg(excerpt->omittedCommands);
     return table;
 }
 
@@ -222,6 +284,11 @@ void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
     if (!excerpt)
         return;
 
+    json.bytes("hold_key", sheet->key);
+    writeHolderWait(json, excerpt->wait);
+    if (excerpt->renewal != HoldRenewal::Unremarkable)
+        json.field("hold_renewal", QLatin1StringView(excerpt->renewal == HoldRenewal::Never ? "never" : "stopped"));
+
     json.beginArray("hold_steps");
     for (const HoldStep& step : excerpt->steps) {
         json.beginObject();
@@ -232,6 +299,8 @@ void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
         json.fieldOrNull("command", stepCommandText(step));
         json.field("ttl_ms", step.ttlMs > 0 ? std::optional(step.ttlMs) : std::nullopt);
         json.field("outcome", QLatin1StringView(stepOutcomeRows[size_t(step.outcome)].name));
+        json.fieldOrNull("detail", QLatin1StringView(stepDetailRows[size_t(step.detail)].name));
+        json.field("by_next_holder", step.isOfSuccessor);
         json.field("certain", step.isCertain);
         json.field("count", step.count);
         if (step.outcome == StepOutcome::AlreadyHeld) {

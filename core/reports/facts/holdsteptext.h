@@ -36,7 +36,7 @@ struct HoldStepTable {
 [[nodiscard]] HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown);
 /// The rows with aligned columns, and the notes. Lines are at most `cells` wide if possible; 0 breaks no line.
 [[nodiscard]] QString holdStepText(const HoldStepTable& table, int cells);
-/// The field `hold_steps`, unless there are none. `sheet` may be null.
+/// The field `hold_steps` and the others that begin with `hold_`, unless there are no steps. `sheet` may be null.
 void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown);
 
 } // namespace lockscope

@@ -92,6 +92,8 @@ std::optional<LockPlace> factPlaceOf(const Problem& problem)
 {
     if (!problem.locks.empty())
         return LockPlace(problem.locks.front()->database, problem.locks.front()->key);
+    if (!problem.values.shownKey.isEmpty())
+        return LockPlace(problem.database, problem.values.shownKey);
     return problem.keys.isEmpty() ? std::nullopt : std::optional(LockPlace(problem.database, problem.keys.first()));
 }
 

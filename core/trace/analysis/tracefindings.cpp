@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/analysis/tracefindings.h"
 
+#include "assessment/advice/faultyholds.h"
 #include "assessment/thresholds.h"
 #include "families/lockrole.h"
 #include "trace/analysis/findingtext.h"
@@ -61,8 +62,16 @@ bool areReleasesOmitted(const TracedLock& lock, const TracedOverruns& overruns)
         && threshold::unusualHoldFactor * lock.longestReleasedHoldMs * traceMillisecond < overruns.leaseUs;
 }
 
+bool haveWrongReleases(const TracedOverruns& overruns) { return 2 * overruns.wrongReleases > overruns.count; }
+
 QString overrunEvidence(const TracedLock& lock, const TracedOverruns& overruns, bool isReleaseUnseen)
 {
+    if (haveWrongReleases(overruns)) {
+        return TraceFindingText::tr(
+            "%1 repeatedly expired (TTL: %2) while other clients were waiting. Before that, the "
+            "holder's host had tried to release the lock with another token.")
+            .arg(tracedKeyText(lock), tracedSpanText(overruns.leaseUs));
+    }
     if (isReleaseUnseen) {
         return TraceFindingText::tr("%1 repeatedly expired (TTL: %2) while other clients were waiting. The trace saw "
                                     "no release, and no holder that used the lock after its expiry.")
@@ -93,9 +102,15 @@ QString successorEvidence(const QString& client, const QString& victim, const Pe
     return victim.isEmpty() ? victim : QString(u' ' + sentence);
 }
 
-QString acquireEvidence(TraceSeverity severity, const QString& client, const QString& key, const QString& victim)
+QString acquireEvidence(
+    const TracedIncident& incident, const QString& client, const QString& key, const QString& victim)
 {
-    if (severity == TraceSeverity::Info) {
+    if (incident.isTtlRejected) {
+        return TraceFindingText::tr("%1 acquired %2 without a TTL. The server rejects the second command, because its "
+                                    "TTL is not an integer, so the lock never expires.")
+            .arg(client, key);
+    }
+    if (incident.severity == TraceSeverity::Info) {
         return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. The token is "
                                     "the lock's deadline, so other clients can probably take over after a crash.")
             .arg(client, key);
@@ -159,7 +174,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
                                     "expires between the two commands, the DEL removes the next holder's lock.")
             .arg(client, key, tracedSpanText(measureUs));
     case FindingKind::NonAtomicAcquire:
-        return acquireEvidence(finding.severity, client, key, victim);
+        return acquireEvidence(first.incident, client, key, victim);
     case FindingKind::BusyRetry:
         return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
@@ -251,8 +266,9 @@ std::vector<LockMistake> lockMistakesOf(const std::vector<TracedLockSummary>& lo
         if (const TracedOverruns* overruns = mistakes.overruns(); overruns
             && !mistakes.has(FindingKind::WorkOutlastsTtl)
             && knownRoleOf(summary.lock.key, summary.key->family).role != LockRole::Throttle) {
-            const FindingKind kind = areReleasesOmitted(summary.lock, *overruns) ? FindingKind::FailedRelease
-                                                                                 : FindingKind::WorkOutlastsTtl;
+            const FindingKind kind = areReleasesOmitted(summary.lock, *overruns) || haveWrongReleases(*overruns)
+                ? FindingKind::FailedRelease
+                : FindingKind::WorkOutlastsTtl;
             all.push_back({ &summary,
                 { kind, TraceSeverity::Warning, TraceCertainty::Probable, overruns->holders.latest(), overruns->waiters,
                     overruns->count },
@@ -319,6 +335,19 @@ void addMistakeToFinding(TraceFinding& finding, const LockMistake& mistake, cons
     finding.hasMoreVictims = finding.hasMoreVictims || incident.victims.isSample();
 }
 
+/// Empty if the usual advice for the kind of mistake fits.
+QString specificFix(const LockMistake& mistake)
+{
+    const TracedIncident& incident = mistake.incident;
+    if (incident.isTtlRejected)
+        return TraceFindingText::tr("Send the TTL as an integer.") + u' ' + traceKindFix(incident.kind);
+    if (mistake.overruns && haveWrongReleases(*mistake.overruns))
+        return holdFaultAdvice(HoldFault::WrongToken);
+
+    const bool hasStalled = incident.lease.hasStoppedRenewing || incident.loss == LockLoss::Lapse;
+    return hasStalled ? holdFaultAdvice(HoldFault::StoppedRenewing) : QString();
+}
+
 /// One finding for each cause, however many keys and clients it involves.
 void addMistakeFindings(
     QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
@@ -347,6 +376,7 @@ void addMistakeFindings(
         if (finding.kind == FindingKind::MissedWakeup && finding.count >= threshold::conclusiveLateWakeups)
             finding.severity = TraceSeverity::Warning;
         finding.evidence = incidentEvidence(finding, mistakes[first]);
+        finding.fix = specificFix(mistakes[first]);
 
         const LockMistake& described = mistakes[first];
         if (finding.kind == FindingKind::WorkOutlastsTtl && !described.overruns

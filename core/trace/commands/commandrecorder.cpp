@@ -44,8 +44,7 @@ void settleOpenAttempts(AccessCounts& accesses, const CommandVerdict& verdict)
 
 } // namespace
 
-CommandRecorder::CommandRecorder(
-    const TraceScope& scope, const TracedKeys& keys, const RetryLoops& loops, size_t budget)
+CommandRecorder::CommandRecorder(const TraceScope& scope, TracedKeys& keys, const RetryLoops& loops, size_t budget)
     : m_scope(scope)
     , m_namedKey(scope.namedKey())
     , m_keys(keys)
@@ -238,12 +237,16 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
         addTo(m_slice, command);
     }
 
-    commands.holds.take({ .atUs = nowUs,
-                            .untilUs = nowUs,
-                            .address = m_peer->address,
-                            .command = m_stepCommands.textOf(lines.front(), m_text.signature().shape),
-                            .shape = m_text.signature().shape },
+    TracedKey* key = m_keys.find(target.id);
+    commands.holds.take(key ? std::span(key->trace.holdEvents()) : std::span<HoldEvent>(),
+        { .atUs = nowUs,
+            .untilUs = nowUs,
+            .address = m_peer->address,
+            .command = m_stepCommands.textOf(lines.front(), m_text.signature().shape),
+            .shape = m_text.signature().shape },
         verdict.step);
+    if (key)
+        key->trace.holdEvents().clear();
 
     settleOpenAttempts(commands.accesses, verdict);
     CountedAccess access { m_peer->address, interned(m_name), nowUs, nowUs };
@@ -255,7 +258,30 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
         commands.leaseCommand = interned(m_text.leaseCommand().empty() ? m_name : m_text.leaseCommand());
         commands.isLeaseFromScript = lines.size() > 1 && !m_text.leaseCommand().empty();
     }
+    measure(slot);
+}
 
+/// An expiry, a flush or a reading may be the last thing that happens to a key.
+void CommandRecorder::takeEventsWithoutCommands()
+{
+    for (const auto& [id, key] : m_keys.all()) {
+        if (key.trace.holdEvents().empty() || !m_slots.contains(id))
+            continue;
+
+        Slot& slot = writableSlot({ id }, 0);
+        std::vector<HoldEvent>& events = m_keys.find(id)->trace.holdEvents();
+        for (const HoldEvent& event : events)
+            slot.commands->holds.take(event);
+        events.clear();
+        measure(slot);
+    }
+    if (m_bytes > m_budget)
+        limitMemory();
+}
+
+void CommandRecorder::measure(Slot& slot)
+{
+    const KeyCommands& commands = *slot.commands;
     m_bytes -= slot.bytes;
     slot.bytes = bytesPerCommandSlot + commands.log.approximateBytes() + commands.accesses.approximateBytes()
         + commands.holds.approximateBytes();
@@ -326,6 +352,7 @@ NodeActivity CommandRecorder::snapshot(qint64 nowUs, bool isFinal)
 {
     if (!m_slice.entries().empty() && (isFinal || nowUs - m_slice.entries().front().atUs >= traceSecond))
         closeSlice();
+    takeEventsWithoutCommands();
 
     NodeActivity activity { .firstUs = m_firstUs,
         .nowUs = nowUs,

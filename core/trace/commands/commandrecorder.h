@@ -15,8 +15,8 @@ class CommandRecorder {
 public:
     /// The references outlive this object. `budget`: bytes for all keys together. A snapshot shares the commands of
     /// each key until they change.
-    CommandRecorder(const TraceScope& scope, const TracedKeys& keys, const RetryLoops& loops,
-        size_t budget = size_t(7) * 1024 * 1024);
+    CommandRecorder(
+        const TraceScope& scope, TracedKeys& keys, const RetryLoops& loops, size_t budget = size_t(7) * 1024 * 1024);
 
     /// For MonitorParser::setWordFilter().
     [[nodiscard]] bool needsAllWords(const MonitorLine& line) const;
@@ -60,13 +60,15 @@ private:
     [[nodiscard]] Slot& writableSlot(const Target& target, qint64 nowUs);
     [[nodiscard]] QByteArray interned(std::string_view text);
     void addTo(CommandLog& log, const LoggedCommand& command);
+    void takeEventsWithoutCommands();
+    void measure(Slot& slot);
     void closeSlice();
     [[nodiscard]] int importanceOf(quint64 id, const Slot& slot) const;
     void limitMemory();
 
     const TraceScope& m_scope;
     const std::optional<QByteArray> m_namedKey;
-    const TracedKeys& m_keys;
+    TracedKeys& m_keys; // only their HoldEvents are changed
     const RetryLoops& m_loops;
     const size_t m_budget;
     std::unordered_map<quint64, Slot> m_slots;

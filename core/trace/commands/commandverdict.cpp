@@ -92,7 +92,9 @@ CommandOutcome CommandJudge::outcome(const KeyChange& change, bool isLock) const
     if (m_effect.kind == Renew)
         return CommandOutcome::Renewed;
     if (m_effect.kind == Check) {
-        const bool isRefusal = m_effect.asksToAcquire && change.has(TracedEvent::Kind::Refused);
+        // A retraction reports the refusal of an earlier attempt.
+        const bool meetsHolder = !m_key.trace.holds().empty() && !change.has(TracedEvent::Kind::Retracted);
+        const bool isRefusal = (m_effect.asksToAcquire || meetsHolder) && change.has(TracedEvent::Kind::Refused);
         return isRefusal ? CommandOutcome::Refused : CommandOutcome::NoEffect;
     }
 
@@ -167,8 +169,7 @@ CommandVerdict CommandJudge::verdict(const KeyChange& change) const
     const bool isPlainChange = kind == Delete || kind == Overwrite || kind == Replace || kind >= Doubt;
     verdict.isTurn = change.has(TracedEvent::Kind::Acquired) || change.isRelease()
         || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
-    verdict.step
-        = stepVerdictOf({ m_key, m_effect, change, m_holderId != 0 ? m_holderId : m_tokenId, m_wasKnown }, verdict);
+    verdict.step = stepVerdictOf({ m_key, m_effect, change, m_wasKnown }, verdict);
     return verdict;
 }
 

@@ -47,25 +47,30 @@ void HoldCourse::restart()
     m_steps = std::move(steps);
 }
 
-void HoldCourse::begin(Beginning beginning, quint64 holderId, qint64 sinceUs)
+void HoldCourse::begin(Beginning beginning, quint64 holderId, qint64 sinceUs, const HolderWait& wait)
 {
     m_beginning = beginning;
     m_holderId = holderId;
     m_sinceUs = sinceUs;
+    m_wait = wait;
 }
 
-bool HoldCourse::merge(const CourseStep& step, CourseStep::Token token, bool isOfAcquirer)
+bool HoldCourse::merge(const CourseStep& step)
 {
+    const auto traits = [](const CourseStep& one) {
+        return std::tie(one.shape, one.outcome, one.detail, one.token, one.isOfAcquirer, one.isOfSuccessor,
+            one.isMistake, one.isWrongRelease);
+    };
     const auto like = std::ranges::find_if(m_steps, [&](const CourseStep& known) {
-        return known.phase == m_phase && !known.isTurn && known.shape == step.shape && known.outcome == step.outcome
-            && known.token == token && known.isOfAcquirer == isOfAcquirer && known.isMistake == step.isMistake
+        return known.phase == m_phase && !known.isTurn && traits(known) == traits(step)
             && isSimilarTtl(known.ttlUs, step.ttlUs);
     });
     if (like == m_steps.end())
         return false;
 
     ++like->count;
-    like->untilUs = step.atUs;
+    like->atUs = std::min(like->atUs, step.atUs);
+    like->untilUs = std::max(like->untilUs, step.atUs);
     // A hold that refuses a client now has also refused the attempts before it was known.
     like->isCertain = step.isCertain && (like->isCertain || step.outcome == StepOutcome::Refused);
     like->hasOtherClients = like->hasOtherClients || like->address != step.address;
@@ -73,17 +78,56 @@ bool HoldCourse::merge(const CourseStep& step, CourseStep::Token token, bool isO
     return true;
 }
 
-void HoldCourse::add(const CourseStep& step, quint64 heldId)
+/// Sets how the step's token and connection relate to the holder and its successor.
+void HoldCourse::relate(CourseStep& step)
 {
+    using enum StepOutcome;
     using Token = CourseStep::Token;
-    const Token foreign = step.tokenId == heldId ? Token::Successor : Token::Other;
-    const Token token = step.tokenId == 0 ? Token::None : (step.tokenId == m_holderId ? Token::Holder : foreign);
-    const bool isOfAcquirer
+    const bool takesKey = step.outcome == Acquired || step.outcome == Written || step.outcome == Overwrote;
+    if (takesKey && (hasEnded() || step.outcome == Overwrote)) {
+        m_successorId = step.tokenId;
+        m_successorAddress = step.address;
+    }
+
+    const Token foreign = step.tokenId == m_successorId ? Token::Successor : Token::Other;
+    step.token = step.tokenId == 0 ? Token::None : (step.tokenId == m_holderId ? Token::Holder : foreign);
+    step.isOfAcquirer
         = m_beginning == Beginning::Acquired && (m_steps.empty() || m_steps.front().address == step.address);
 
+    // Without a token of its own, only the connection shows the successor.
+    const bool hasOwnToken = step.token == Token::Successor && !step.hasConstantToken;
+    const bool usesConnection = !m_successorAddress.isEmpty() && step.address == m_successorAddress && !step.isMistake
+        && (step.tokenId == 0 || step.tokenId == m_successorId);
+    step.isOfSuccessor = step.outcome != Refused && (hasOwnToken || usesConnection);
+}
+
+void HoldCourse::noteTtl(const CourseStep& step)
+{
+    if (step.outcome == StepOutcome::Renewed) {
+        const qint64 firstUs = m_beginning == Beginning::Acquired ? m_sinceUs : step.atUs;
+        m_renewalGapUs = std::max(m_renewalGapUs, step.atUs - (m_renewedUs != 0 ? m_renewedUs : firstUs));
+        m_renewedUs = step.atUs;
+        m_wasShortened = step.ttlUs < m_ttlUs && !isSimilarTtl(m_ttlUs, step.ttlUs);
+    }
+    if (step.ttlUs > 0 && step.outcome != StepOutcome::Refused)
+        m_ttlUs = step.ttlUs;
+}
+
+void HoldCourse::add(CourseStep step)
+{
+    using Token = CourseStep::Token;
+    relate(step);
+    if (!hasEnded()) {
+        noteTtl(step);
+        m_hasWrongRelease = m_hasWrongRelease || step.isWrongRelease;
+    }
+
     // A plain DEL has no token, and a pool can send it on any connection.
-    const bool isOfHolder = token == Token::Holder || (token == Token::None && (isOfAcquirer || step.isMistake));
+    const bool isOfHolder
+        = step.token == Token::Holder || (step.token == Token::None && (step.isOfAcquirer || step.isMistake));
     const bool isReturn = awaitsHolder() && isOfHolder && mayBeLateStep(step);
+    if (isReturn && step.outcome == StepOutcome::NoEffect && !step.isOfSuccessor)
+        step.detail = StepDetail::FormerToken;
     m_hasMistake = m_hasMistake || (step.isMistake && (isReturn || m_phase < mostCourseTurns));
     m_hasHolderReturned = m_hasHolderReturned || isReturn;
     if (!hasEnded() && step.outcome >= StepOutcome::Released) {
@@ -93,21 +137,59 @@ void HoldCourse::add(const CourseStep& step, quint64 heldId)
         m_phase = 1;
     }
 
-    const bool isTurn = isReturn || (step.outcome >= StepOutcome::Acquired && m_phase < mostCourseTurns);
-    if (isTurn && m_phase < mostCourseTurns && step.outcome >= StepOutcome::Acquired)
+    step.isTurn = isReturn || (step.outcome >= StepOutcome::Acquired && m_phase < mostCourseTurns);
+    if (step.isTurn && m_phase < mostCourseTurns && step.outcome >= StepOutcome::Acquired)
         ++m_phase;
-    if (!isTurn && merge(step, token, isOfAcquirer))
+    if (!step.isTurn && merge(step))
         return;
 
-    CourseStep& added = m_steps.emplace_back(step);
-    added.token = token;
-    added.phase = m_phase;
-    added.isTurn = isTurn;
-    added.isOfAcquirer = isOfAcquirer;
+    step.phase = m_phase;
     if (!isRoutineStep(step))
-        m_pattern = (m_pattern * 31 + step.shape) * 31 + quint32(step.outcome) * 4 + quint32(token);
+        m_pattern = (m_pattern * 31 + step.shape) * 31 + quint32(step.outcome) * 4 + quint32(step.token);
+    if (m_steps.size() == mostCourseSteps)
+        m_steps.reserve(mostCourseSteps + 1);
+    m_steps.push_back(std::move(step));
     if (m_steps.size() > mostCourseSteps)
         dropOne();
+}
+
+bool HoldCourse::withdraw(qint64 atUs, StepOutcome outcome)
+{
+    const auto step = std::ranges::find_if(m_steps.rbegin(), m_steps.rend(), [&](const CourseStep& known) {
+        return known.outcome == outcome && known.phase == m_phase && !known.isTurn && known.atUs <= atUs
+            && known.untilUs >= atUs;
+    });
+    if (step == m_steps.rend())
+        return false;
+
+    if (--step->count == 0)
+        m_steps.erase(std::prev(step.base()));
+    return true;
+}
+
+HoldRenewal HoldCourse::renewal(qint64 nowUs) const
+{
+    if ((hasEnded() && m_ending != StepOutcome::Expired) || m_wasShortened)
+        return HoldRenewal::Unremarkable;
+    if (m_renewedUs == 0)
+        return m_beginning == Beginning::Acquired && m_ttlUs > 0 ? HoldRenewal::Never : HoldRenewal::Unremarkable;
+
+    // A TTL that is shorter than the interval of the renewals elapses although they continue.
+    const bool hasRhythm = m_renewalGapUs >= shortestRenewalIntervalUs;
+    const bool hasStopped = hasEnded()
+        ? (hasRhythm || m_beginning == Beginning::Found) && m_endedUs - m_renewedUs > m_renewalGapUs
+        : hasRhythm && nowUs - m_renewedUs > 2 * m_renewalGapUs + traceSecond;
+    return hasStopped ? HoldRenewal::Stopped : HoldRenewal::Unremarkable;
+}
+
+HoldFault HoldCourse::fault() const
+{
+    if (m_ending != StepOutcome::Expired)
+        return HoldFault::None;
+    // A holder that returns with its own token was still working, so the earlier release was that of another thread.
+    if (m_hasWrongRelease && !m_hasHolderReturned)
+        return HoldFault::WrongToken;
+    return renewal(m_endedUs) == HoldRenewal::Stopped ? HoldFault::StoppedRenewing : HoldFault::None;
 }
 
 void HoldCourse::settleAssumption(bool hasSucceeded)
@@ -121,6 +203,8 @@ void HoldCourse::settleAssumption(bool hasSucceeded)
     // The commands have no relation to the hold that is found instead.
     m_beginning = Beginning::Found;
     m_holderId = 0;
+    m_wait = {};
+    m_ttlUs = 0;
     CourseStep& attempt = m_steps.front();
     attempt.outcome = StepOutcome::Refused;
     attempt.ttlUs = 0;
@@ -144,6 +228,10 @@ void HoldCourse::settleSuccessor(qint64 atUs, bool hasSucceeded)
     // The next acquisition becomes the successor's.
     attempt->outcome = StepOutcome::Refused;
     attempt->ttlUs = 0;
+    m_successorId = 0;
+    m_successorAddress.clear();
+    for (CourseStep& step : std::span(attempt, m_steps.end()))
+        step.isOfSuccessor = false;
     if (std::exchange(attempt->isTurn, false)) {
         --m_phase;
         for (CourseStep& step : std::span(attempt, m_steps.end()))
@@ -155,7 +243,8 @@ void HoldCourse::dropOne()
 {
     const auto dropped = std::ranges::min_element(m_steps, {}, [](const CourseStep& step) {
         const bool isOfLaterHold = step.phase == mostCourseTurns;
-        return std::tuple(step.isTurn, step.isMistake, !isOfLaterHold, -step.count, !isRoutineStep(step), -step.atUs);
+        const bool isFaulty = step.isMistake || step.isWrongRelease || step.detail == StepDetail::InvalidTtl;
+        return std::tuple(step.isTurn, isFaulty, !isOfLaterHold, -step.count, !isRoutineStep(step), -step.atUs);
     });
     m_omitted += dropped->count;
     m_steps.erase(dropped);
@@ -167,6 +256,8 @@ void HoldCourse::shorten(size_t most)
         std::erase_if(m_steps, [](const CourseStep& step) { return step.phase == mostCourseTurns && !step.isTurn; });
     while (m_steps.size() > most)
         dropOne();
+    // A later command can reveal an earlier acquisition.
+    std::ranges::stable_sort(m_steps, {}, &CourseStep::atUs);
 }
 
 int HoldCourse::oddity() const { return (m_hasMistake ? 4 : 0) + (m_hasHolderReturned ? 2 : 0) + (isLost() ? 1 : 0); }

@@ -19,14 +19,18 @@ struct CourseStep {
     QByteArray command {};
     quint32 shape = 0; ///< see CommandSignature
     StepOutcome outcome = StepOutcome::Unknown;
+    StepDetail detail = StepDetail::None;
     bool isCertain = true;
     bool isMistake = false;
+    bool isWrongRelease = false; ///< see PassedToken
+    bool hasConstantToken = false;
 
     // HoldCourse sets the rest.
     Token token = Token::None;
     quint8 phase = 0; ///< the number of turns up to this step
     bool isTurn = false;
     bool isOfAcquirer = false; ///< it came on the connection that acquired the lock
+    bool isOfSuccessor = false; ///< see HoldStep
     bool hasOtherClients = false;
     bool hasSeveralTokens = false;
 };
@@ -40,14 +44,17 @@ public:
     /// Forgets all steps, but keeps their memory.
     void restart();
     /// `holderId` is 0 if the token is unknown.
-    void begin(Beginning beginning, quint64 holderId, qint64 sinceUs);
-    /// `heldId`: the token that holds the key after the command.
-    void add(const CourseStep& step, quint64 heldId);
+    void begin(Beginning beginning, quint64 holderId, qint64 sinceUs, const HolderWait& wait = {});
+    void add(CourseStep step);
+    /// Takes the command at that time out of the latest step with this outcome, because it has turned out to have
+    /// another. Returns false if there is no such step since the last turn.
+    bool withdraw(qint64 atUs, StepOutcome outcome);
     /// The assumed acquisition has succeeded, or has been refused.
     void settleAssumption(bool hasSucceeded);
     /// The same for the acquisition at that time, if it has followed this hold.
     void settleSuccessor(qint64 atUs, bool hasSucceeded);
-    /// Drops the steps that tell least. Of a lost hold whose holder has not returned, it drops all after the successor.
+    /// Sorts the steps, and drops those that tell least. Of a lost hold whose holder has not returned, it drops all
+    /// after the successor.
     void shorten(size_t most);
 
     [[nodiscard]] const std::vector<CourseStep>& steps() const { return m_steps; }
@@ -55,6 +62,12 @@ public:
     [[nodiscard]] qint64 sinceUs() const { return m_sinceUs; }
     [[nodiscard]] qint64 lengthUs() const { return hasEnded() ? m_endedUs - m_sinceUs : 0; }
     [[nodiscard]] qint64 omittedCommands() const { return m_omitted; }
+    [[nodiscard]] const HolderWait& wait() const { return m_wait; }
+    [[nodiscard]] qint64 renewedUs() const { return m_renewedUs; } ///< the last renewal; 0 if there was none
+    /// `nowUs` is used only if the hold has not ended.
+    [[nodiscard]] HoldRenewal renewal(qint64 nowUs) const;
+    [[nodiscard]] HoldFault fault() const;
+    [[nodiscard]] StepOutcome ending() const { return m_ending; } ///< Unknown until the hold has ended
     [[nodiscard]] bool hasEnded() const { return m_ending != StepOutcome::Unknown; }
     [[nodiscard]] bool isLost() const { return m_ending > StepOutcome::Released; }
     [[nodiscard]] bool awaitsHolder() const { return isLost() && !m_hasHolderReturned; }
@@ -65,12 +78,20 @@ public:
     [[nodiscard]] size_t approximateBytes() const { return m_steps.capacity() * sizeof(CourseStep); }
 
 private:
-    [[nodiscard]] bool merge(const CourseStep& step, CourseStep::Token token, bool isOfAcquirer);
+    void relate(CourseStep& step);
+    void noteTtl(const CourseStep& step);
+    [[nodiscard]] bool merge(const CourseStep& step);
     void dropOne();
 
     std::vector<CourseStep> m_steps;
     quint64 m_holderId = 0;
+    quint64 m_successorId = 0;
+    QByteArray m_successorAddress; // empty without a successor
+    HolderWait m_wait;
     qint64 m_sinceUs = 0;
+    qint64 m_ttlUs = 0; // the latest that was set during the hold
+    qint64 m_renewedUs = 0;
+    qint64 m_renewalGapUs = 0; // the longest
     qint64 m_endedUs = 0;
     qint64 m_omitted = 0;
     quint32 m_pattern = 0;
@@ -79,6 +100,8 @@ private:
     StepOutcome m_ending = StepOutcome::Unknown;
     bool m_hasMistake = false;
     bool m_hasHolderReturned = false;
+    bool m_hasWrongRelease = false;
+    bool m_wasShortened = false; // by the last renewal, which some libraries do instead of a release
 };
 
 } // namespace lockscope

@@ -31,21 +31,26 @@ bool mayBeLockscopesStep(const CourseStep& step, const NodeActivity& node)
             || (node.mayIncludeLockscope && step.address.startsWith("unix:")));
 }
 
-HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources)
+/// `isCurrent`: the course has received all commands up to now.
+HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources, bool isCurrent = false)
 {
     if (course.beginning() == HoldCourse::Beginning::None)
         return {};
 
     const NodeActivity& node = sources.node;
     const bool isFound = course.beginning() == HoldCourse::Beginning::Found;
-    course.shorten(size_t(mostHoldSteps - (isFound ? 1 : 0)));
+    course.shorten(size_t(mostHoldSteps - (isFound || course.wait().refusals > 0 ? 1 : 0)));
     qint64 sinceUs = course.sinceUs();
     if (isFound && !course.steps().empty())
         sinceUs = std::min(sinceUs, course.steps().front().atUs);
     sinceUs = std::max(sinceUs, node.firstUs);
 
     HoldExcerpt excerpt { .sinceMs = sinceUs / traceMillisecond + node.clockOffsetMs,
-        .omittedCommands = course.omittedCommands() };
+        .omittedCommands = course.omittedCommands(),
+        .wait = course.wait(),
+        .renewal = isCurrent || course.hasEnded() ? course.renewal(node.nowUs) : HoldRenewal::Unremarkable,
+        .renewedMs = std::max<qint64>(course.renewedUs() - sinceUs, 0) / traceMillisecond,
+        .fault = course.fault() };
     if (isFound)
         excerpt.steps.append({ .outcome = StepOutcome::AlreadyHeld });
 
@@ -53,7 +58,8 @@ HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources)
     for (const CourseStep& step : course.steps()) {
         if (mayBeLockscopesStep(step, node))
             continue;
-        const bool hasLetter = step.tokenId != 0 && !step.hasSeveralTokens;
+        const bool hasLetter = step.tokenId != 0 && !step.hasSeveralTokens && !step.hasConstantToken;
+        excerpt.hasConstantToken = excerpt.hasConstantToken || step.hasConstantToken;
         if (hasLetter && !tokens.contains(step.tokenId))
             tokens += step.tokenId;
 
@@ -68,7 +74,9 @@ HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources)
             .isCertain = step.isCertain,
             .isMistake = step.isMistake,
             .hasOtherClients = step.hasOtherClients,
-            .hasSeveralTokens = step.hasSeveralTokens });
+            .hasSeveralTokens = step.hasSeveralTokens,
+            .isOfSuccessor = step.isOfSuccessor,
+            .detail = step.detail });
     }
     return excerpt;
 }
@@ -169,10 +177,15 @@ HoldExcerpts holdExcerptsOf(const ExcerptSources& sources)
     const TracedLock* lock = tracedLockOfExcerpt(sources);
     HoldRecorder recorder = sources.commands ? sources.commands->holds : HoldRecorder();
     if (!recorder.isExclusive() || (lock && lock->tokenIds.size() > 1))
-        return {};
+        return { .canHaveSteps = false };
     recorder.finish(lock, sources.node.nowUs);
 
-    HoldExcerpts excerpts { excerptOfCourse(recorder.current(), sources), excerptOfCourse(recorder.odd(), sources) };
+    HoldExcerpts excerpts { .current = excerptOfCourse(recorder.current(), sources, true),
+        .odd = excerptOfCourse(recorder.oddest(ShownHold::Odd), sources),
+        .expired = excerptOfCourse(recorder.oddest(ShownHold::Expired), sources),
+        .disappeared = excerptOfCourse(recorder.oddest(ShownHold::Disappeared), sources),
+        .lost = excerptOfCourse(recorder.oddest(ShownHold::Lost), sources),
+        .canHaveSteps = !recorder.hasMemberLocks() };
     if (lock && recorder.current().beginning() == HoldCourse::Beginning::Found) {
         // The recorder has missed the acquisition: the lock is one field of its key, or its commands were dropped.
         if (lock->isHeldExact || lock->holdsData)

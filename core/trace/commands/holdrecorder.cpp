@@ -2,7 +2,6 @@
 #include "trace/commands/holdrecorder.h"
 
 #include <algorithm>
-#include <optional>
 #include <tuple>
 
 namespace lockscope {
@@ -11,127 +10,191 @@ namespace {
 
 constexpr size_t mostAwaitingCourses = 2;
 constexpr size_t mostHoldHabits = 3;
-/// KeyTrace ends a hold slightly before its modelled expiry.
-constexpr qint64 stepExpirySlackUs = 5 * traceMillisecond;
 
 } // namespace
 
-bool HoldRecorder::isSameHold(const HeldState& held) const
+template <typename Visitor> void HoldRecorder::visitOpenCourses(Visitor visit)
 {
-    if (!m_held.isHeld || !held.isHeld || (m_held.tokenId != 0 && m_held.tokenId != held.tokenId))
-        return false;
-    return held.isExact ? held.sinceUs == m_held.sinceUs : m_held.isCertain;
-}
-
-void HoldRecorder::settleAssumption(bool hasSucceeded)
-{
-    m_current.settleAssumption(hasSucceeded);
-    m_odd.settleSuccessor(m_held.sinceUs, hasSucceeded);
-    for (HoldCourse& lost : m_lost)
-        lost.settleSuccessor(m_held.sinceUs, hasSucceeded);
-}
-
-/// The hold is gone, but no command has ended it.
-void HoldRecorder::endSilently(qint64 nowUs, bool isRetracted)
-{
-    const bool hasExpired = m_held.expiresUs - stepExpirySlackUs <= nowUs;
-    if (isRetracted || (!m_held.isCertain && !hasExpired)) {
-        settleAssumption(false);
-    } else {
-        const qint64 atUs = std::min(m_held.expiresUs, nowUs);
-        const StepOutcome outcome = hasExpired ? StepOutcome::Expired : StepOutcome::Disappeared;
-        addToAll({ .atUs = atUs, .untilUs = atUs, .outcome = outcome, .isCertain = hasExpired && m_held.isCertain }, 0);
-    }
-    m_held = {};
-}
-
-void HoldRecorder::addToAll(const CourseStep& step, quint64 heldId)
-{
-    const bool hadEnded = m_current.hasEnded();
-    m_current.add(step, heldId);
-    if (!hadEnded && m_current.hasEnded())
-        countHabit();
-
+    visit(m_current);
     for (HoldCourse& lost : m_lost) {
         if (!lost.awaitsHolder())
             continue;
-        lost.add(step, heldId);
+        visit(lost);
         if (!lost.awaitsHolder())
             offer(lost);
     }
 }
 
-void HoldRecorder::beginCourse(const CourseStep& step, const HeldState& held)
+void HoldRecorder::addToAll(const CourseStep& step)
 {
-    using enum HoldCourse::Beginning;
-    if (!held.isExact) {
-        if (m_current.hasEnded() || m_current.beginning() == Acquired)
-            closeCourse();
-        return m_current.begin(Found, held.tokenId, held.sinceUs);
-    }
-
-    // An attempt that seemed to be refused has turned out to be the acquisition.
-    std::optional<CourseStep> attempt;
-    if (held.sinceUs < step.atUs) {
-        const auto refused = std::ranges::find(m_current.steps(), held.tokenId, &CourseStep::tokenId);
-        attempt = refused == m_current.steps().end() ? CourseStep() : *refused;
-        attempt = CourseStep { .atUs = held.sinceUs,
-            .untilUs = held.sinceUs,
-            .tokenId = held.tokenId,
-            .address = attempt->hasOtherClients ? QByteArray() : attempt->address,
-            .command = attempt->command,
-            .shape = attempt->shape,
-            .outcome = StepOutcome::Acquired,
-            .isCertain = held.isCertain };
-    }
-
-    closeCourse();
-    m_current.begin(Acquired, held.tokenId, held.sinceUs);
-    if (attempt)
-        addToAll(*attempt, held.tokenId);
+    const bool hadEnded = m_current.hasEnded();
+    visitOpenCourses([&step](HoldCourse& course) { course.add(step); });
+    if (!hadEnded && m_current.hasEnded())
+        countHabit();
 }
 
-void HoldRecorder::take(CourseStep step, const StepVerdict& verdict)
+void HoldRecorder::settleAssumption(bool hasSucceeded)
+{
+    m_current.settleAssumption(hasSucceeded);
+    for (const std::span<HoldCourse> courses : { std::span<HoldCourse>(m_oddest), std::span<HoldCourse>(m_lost) }) {
+        for (HoldCourse& course : courses)
+            course.settleSuccessor(m_current.sinceUs(), hasSucceeded);
+    }
+}
+
+/// The trace had lost sight of the hold, and the key has turned out to be free or to have another holder.
+void HoldRecorder::endUnseenHold(qint64 nowUs)
+{
+    if (m_standing == Standing::Unseen && m_tokenId != 0 && !m_current.hasEnded())
+        addToAll({ .atUs = nowUs, .untilUs = nowUs, .outcome = StepOutcome::Disappeared, .isCertain = false });
+}
+
+void HoldRecorder::beginCourse(HoldCourse::Beginning beginning, const HoldEvent& event)
+{
+    using enum HoldCourse::Beginning;
+    // The commands before a hold is found belong to that hold.
+    if (beginning == Acquired || m_current.hasEnded() || m_current.beginning() == Acquired)
+        closeCourse();
+    m_current.begin(beginning, event.tokenId, event.atUs, beginning == Acquired ? event.wait : HolderWait());
+    m_tokenId = event.tokenId;
+    m_standing = Standing::Open;
+}
+
+void HoldRecorder::takeFound(const HoldEvent& event)
+{
+    if (m_standing == Standing::Unseen && event.tokenId == m_tokenId && !m_current.hasEnded()) {
+        m_standing = Standing::Open;
+        return;
+    }
+
+    // A found hold dates from before the commands that have revealed it.
+    endUnseenHold(std::max(event.atUs, m_current.steps().empty() ? 0 : m_current.steps().back().untilUs));
+    beginCourse(HoldCourse::Beginning::Found, event);
+}
+
+/// The acquisition is an attempt that seemed to be refused, or a command of Lockscope.
+void HoldRecorder::takeEarlierAcquisition(const HoldEvent& event)
+{
+    if (!event.hasCommand)
+        visitOpenCourses([&event](HoldCourse& course) { course.withdraw(event.atUs, StepOutcome::Refused); });
+    endUnseenHold(event.atUs);
+    beginCourse(HoldCourse::Beginning::Acquired, event);
+
+    addToAll({ .atUs = event.atUs,
+        .untilUs = event.atUs,
+        .ttlUs = event.leaseUs,
+        .tokenId = event.tokenId,
+        .address = event.peer ? event.peer->address : QByteArray(),
+        .command = event.hasCommand ? QByteArray() : m_attemptCommand,
+        .shape = m_attemptShape,
+        .outcome = StepOutcome::Acquired,
+        .isCertain = event.isCertain });
+}
+
+void HoldRecorder::takeEnding(const HoldEvent& event)
+{
+    m_standing = event.ending == TracedEnding::Unseen ? Standing::Unseen : Standing::Ended;
+    if (event.ending == TracedEnding::Unseen)
+        return;
+
+    const bool isFlushed = event.ending == TracedEnding::Removed && !event.hasCommand;
+    addToAll({ .atUs = event.atUs,
+        .untilUs = event.atUs,
+        .outcome = event.ending == TracedEnding::Expired ? StepOutcome::Expired : StepOutcome::Disappeared,
+        .detail = isFlushed ? StepDetail::Flush : StepDetail::None,
+        .isCertain = event.isCertain });
+}
+
+void HoldRecorder::take(const HoldEvent& event)
+{
+    using Kind = TracedEvent::Kind;
+    // The first events are missing if the key's commands were dropped to limit memory use.
+    const bool isOfCurrent
+        = m_standing == Standing::Unreported || (m_standing == Standing::Open && event.tokenId == m_tokenId);
+    if (!m_isExclusive || (!event.beginsHold() && !isOfCurrent))
+        return;
+
+    if (event.kind == Kind::Found)
+        takeFound(event);
+    else if (event.kind == Kind::Acquired)
+        takeEarlierAcquisition(event);
+    else if (event.kind == Kind::Ended)
+        takeEnding(event);
+    else
+        settleAssumption(event.kind == Kind::Confirmed);
+}
+
+/// The command of `step` has caused the event, which therefore decides its outcome.
+void HoldRecorder::takeOwn(const HoldEvent& event, CourseStep& step)
+{
+    if (event.kind == TracedEvent::Kind::Acquired) {
+        endUnseenHold(event.atUs);
+        beginCourse(HoldCourse::Beginning::Acquired, event);
+        step.outcome = event.isPlainWrite ? StepOutcome::Written : StepOutcome::Acquired;
+        step.isCertain = event.isCertain;
+        return;
+    }
+    if (event.kind != TracedEvent::Kind::Ended || event.ending > TracedEnding::Overwritten)
+        return take(event);
+
+    if (!event.isCertain && step.isCertain)
+        settleAssumption(true);
+    m_standing = Standing::Ended;
+    if (event.ending == TracedEnding::Overwritten) {
+        step.outcome = StepOutcome::Overwrote;
+        addToAll(step);
+    } else {
+        step.outcome = event.ending == TracedEnding::Deleted ? StepOutcome::Deleted : StepOutcome::Released;
+    }
+}
+
+void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict)
 {
     if (verdict.isShared && m_isExclusive) {
         *this = {};
         m_isExclusive = false;
     }
-    if (!m_isExclusive || !verdict.isStep)
+    m_hasMemberLocks = m_hasMemberLocks || verdict.isOnMember;
+    if (!m_isExclusive)
         return;
 
     step.ttlUs = verdict.ttlUs;
-    step.tokenId = verdict.tokenId;
+    step.tokenId = verdict.token.id;
     step.outcome = verdict.outcome;
+    step.detail = verdict.detail;
     step.isCertain = verdict.isCertain;
     step.isMistake = verdict.isMistake;
+    step.isWrongRelease = verdict.token.isWrongRelease && verdict.outcome == StepOutcome::NoEffect;
+    step.hasConstantToken = verdict.token.isConstant;
 
-    // The trace does not count the end of a value that a plain write has stored.
-    const bool endsPlainWrite = (step.outcome == StepOutcome::Released || step.outcome == StepOutcome::Written)
-        && m_held.expiresUs > step.atUs;
-    const bool continues = isSameHold(verdict.held);
-    const bool isProven = continues ? verdict.held.isCertain : verdict.endsHold && step.isCertain;
-    if (m_held.isHeld && !continues && (verdict.retractsHold || (!verdict.endsHold && !endsPlainWrite)))
-        endSilently(step.atUs, verdict.retractsHold);
-    else if (m_held.isHeld && !m_held.isCertain && isProven)
-        settleAssumption(true);
-
-    // One write ends a hold and begins the next.
-    const bool replaces = !continues && verdict.held.isHeld
-        && (step.outcome == StepOutcome::Overwrote || (step.outcome == StepOutcome::Written && m_held.isHeld));
-    if (replaces) {
-        step.outcome = StepOutcome::Overwrote;
-        addToAll(step, verdict.held.tokenId);
-        step.outcome = StepOutcome::Written;
+    bool hasOverwritten = false;
+    for (const HoldEvent& event : events) {
+        const bool isOwn = verdict.isStep && event.hasCommand && event.atUs == step.atUs;
+        hasOverwritten = hasOverwritten || (isOwn && event.ending == TracedEnding::Overwritten);
+        if (isOwn)
+            takeOwn(event, step);
+        else
+            take(event);
     }
-    if (!continues && verdict.held.isHeld)
-        beginCourse(step, verdict.held);
-    m_held = verdict.held;
+    if (!verdict.isStep)
+        return;
 
-    if (replaces)
-        m_current.add(step, m_held.tokenId);
+    if (step.outcome == StepOutcome::Refused && std::exchange(m_attemptShape, step.shape) != step.shape)
+        m_attemptCommand = step.command;
+    if (verdict.provenRefusalUs != 0) {
+        CourseStep first = step;
+        first.atUs = first.untilUs = verdict.provenRefusalUs;
+        visitOpenCourses([&first](HoldCourse& course) {
+            if (course.withdraw(first.atUs, StepOutcome::NoEffect))
+                course.add(first);
+        });
+    }
+
+    // One write has ended a hold and begun the next, and the earlier courses already have it.
+    if (hasOverwritten)
+        m_current.add(step);
     else
-        addToAll(step, m_held.tokenId);
+        addToAll(step);
 }
 
 void HoldRecorder::countHabit()
@@ -155,17 +218,40 @@ void HoldRecorder::countHabit()
     habit->totalUs += m_current.lengthUs();
 }
 
-/// Keeps the odder of the two courses. The other one is left in `course`, without its steps.
+bool HoldRecorder::isOdder(const HoldCourse& one, const HoldCourse& other) const
+{
+    const auto rank = [this](const HoldCourse& course) {
+        const auto habit = std::ranges::find(m_habits, course.pattern(), &HoldHabit::pattern);
+        const qint64 alike = habit == m_habits.end() ? 0 : habit->count;
+        return std::tuple(course.oddity(), course.fault() != HoldFault::None, course.beginning(), -alike,
+            course.isLost() ? 0 : course.lengthUs());
+    };
+    return one.beginning() != HoldCourse::Beginning::None && (other.steps().empty() || rank(one) > rank(other));
+}
+
+/// Keeps the odder of this course and the one with the same ending. The other is left in `course`, without its steps.
 void HoldRecorder::offer(HoldCourse& course)
 {
-    const auto rank = [this](const HoldCourse& one) {
-        const auto habit = std::ranges::find(m_habits, one.pattern(), &HoldHabit::pattern);
-        const qint64 alike = habit == m_habits.end() ? 0 : habit->count;
-        return std::tuple(one.oddity(), one.beginning(), -alike, one.isLost() ? 0 : one.lengthUs());
-    };
-    if (course.beginning() != HoldCourse::Beginning::None && (m_odd.steps().empty() || rank(course) > rank(m_odd)))
-        std::swap(course, m_odd);
+    Ending ending = course.isLost() ? Taken : NotLost;
+    if (course.ending() >= StepOutcome::Expired)
+        ending = course.ending() == StepOutcome::Expired ? Expired : Disappeared;
+
+    const bool isHold = course.beginning() != HoldCourse::Beginning::None;
+    if (isHold && m_oddest.size() <= ending)
+        m_oddest.resize(size_t(ending) + 1);
+    if (isHold && isOdder(course, m_oddest[ending]))
+        std::swap(course, m_oddest[ending]);
     course.restart();
+}
+
+const HoldCourse& HoldRecorder::oddest(ShownHold shown) const
+{
+    if (shown == ShownHold::Expired || shown == ShownHold::Disappeared)
+        return m_oddest[shown == ShownHold::Expired ? Expired : Disappeared];
+
+    const auto isLessOdd = [this](const HoldCourse& one, const HoldCourse& other) { return isOdder(other, one); };
+    return *std::max_element(
+        m_oddest.begin() + (shown == ShownHold::Lost ? Expired : NotLost), m_oddest.end(), isLessOdd);
 }
 
 void HoldRecorder::closeCourse()
@@ -183,13 +269,11 @@ void HoldRecorder::closeCourse()
 
 void HoldRecorder::finish(const TracedLock* lock, qint64 nowUs)
 {
-    const bool isHeld = lock ? lock->state == TracedLock::State::Held : m_held.isHeld && m_held.expiresUs > nowUs;
-    const bool isAssumed = m_held.isHeld && !m_held.isCertain;
-    if (m_held.isHeld && (!isHeld || (isAssumed && lock && !lock->isHeldExact)))
-        endSilently(nowUs, isHeld);
-    else if (isAssumed && lock && lock->holders.value(0).lastActiveMs != 0)
-        settleAssumption(true);
+    const bool isHeld = lock ? lock->state == TracedLock::State::Held : m_standing == Standing::Open;
+    if (lock && lock->state == TracedLock::State::Free)
+        endUnseenHold(nowUs);
 
+    m_oddest.resize(EndingCount);
     for (HoldCourse& lost : m_lost)
         offer(lost);
     if (m_current.hasEnded() || !isHeld) {
@@ -205,7 +289,9 @@ void HoldRecorder::finish(const TracedLock* lock, qint64 nowUs)
 
 size_t HoldRecorder::approximateBytes() const
 {
-    size_t bytes = m_current.approximateBytes() + m_odd.approximateBytes() + m_habits.capacity() * sizeof(HoldHabit);
+    size_t bytes = m_current.approximateBytes() + m_habits.capacity() * sizeof(HoldHabit);
+    for (const HoldCourse& oddest : m_oddest)
+        bytes += sizeof(HoldCourse) + oddest.approximateBytes();
     for (const HoldCourse& lost : m_lost)
         bytes += sizeof(HoldCourse) + lost.approximateBytes();
     return bytes;

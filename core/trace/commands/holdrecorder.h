@@ -3,6 +3,8 @@
 
 #include "trace/commands/holdcourse.h"
 
+#include <span>
+
 namespace lockscope {
 
 /// Released holds with one HoldCourse::pattern().
@@ -15,40 +17,62 @@ struct HoldHabit {
     QByteArray release {};
 };
 
-/// Divides the commands on one key into holds, and keeps the current hold, the oddest one, and counts of the usual
-/// ones. It has no effect on findings. It reuses the memory of earlier holds. A value of bounded size.
+/// Divides the commands on one key into the holds that the key's ledger reports. It keeps the current hold, the oddest
+/// one of each ending, and counts of the usual ones. It has no effect on findings. It reuses the memory of earlier
+/// holds. A value of bounded size.
 class HoldRecorder {
 public:
-    /// `step` has the time, the client and the command.
-    void take(CourseStep step, const StepVerdict& verdict);
-    /// Applies what the trace knows at its end, but no command has shown. `lock` may be null. Call it on a copy.
+    /// `events`: those since the previous call, up to and including the command's own. `step` has the time, the client
+    /// and the command.
+    void take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict);
+    /// For an event that no step shows.
+    void take(const HoldEvent& event);
+    /// Considers the holds that are still being recorded. `lock` may be null. Call it on a copy.
     void finish(const TracedLock* lock, qint64 nowUs);
 
     /// False if the key has had several holders at once, so that its commands form no single holds.
     [[nodiscard]] bool isExclusive() const { return m_isExclusive; }
+    [[nodiscard]] bool hasMemberLocks() const { return m_hasMemberLocks; }
     [[nodiscard]] const HoldCourse& current() const { return m_current; }
-    [[nodiscard]] const HoldCourse& odd() const { return m_odd; }
+    /// The oddest of the ended holds that fit, once finish() has run; it has no steps if there is none. `shown` is Odd
+    /// or a later value.
+    [[nodiscard]] const HoldCourse& oddest(ShownHold shown) const;
     [[nodiscard]] const std::vector<HoldHabit>& habits() const { return m_habits; }
     [[nodiscard]] qint64 endedHolds() const { return m_endedHolds; }
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
-    [[nodiscard]] bool isSameHold(const HeldState& held) const;
+    /// What the ledger has last reported about the hold of `m_current`.
+    enum class Standing : quint8 { Unreported, Open, Unseen, Ended };
+    /// The index into `m_oddest`.
+    enum Ending : quint8 { NotLost, Expired, Disappeared, Taken, EndingCount };
+
+    /// Calls `visit` for each course that still receives steps.
+    template <typename Visitor> void visitOpenCourses(Visitor visit);
+    void takeOwn(const HoldEvent& event, CourseStep& step);
+    void takeFound(const HoldEvent& event);
+    void takeEarlierAcquisition(const HoldEvent& event);
+    void takeEnding(const HoldEvent& event);
     void settleAssumption(bool hasSucceeded);
-    void endSilently(qint64 nowUs, bool isRetracted);
-    void beginCourse(const CourseStep& step, const HeldState& held);
-    void addToAll(const CourseStep& step, quint64 heldId);
+    void endUnseenHold(qint64 nowUs);
+    void beginCourse(HoldCourse::Beginning beginning, const HoldEvent& event);
+    void addToAll(const CourseStep& step);
     void closeCourse();
     void countHabit();
+    [[nodiscard]] bool isOdder(const HoldCourse& one, const HoldCourse& other) const;
     void offer(HoldCourse& course);
 
     HoldCourse m_current;
-    HoldCourse m_odd;
+    std::vector<HoldCourse> m_oddest; // by Ending; it grows when needed, because most keys lose no hold
     std::vector<HoldCourse> m_lost; // that await their holders: the oldest and the latest
     std::vector<HoldHabit> m_habits;
-    HeldState m_held;
+    QByteArray m_attemptCommand; // of the latest refusal
+    quint32 m_attemptShape = 0;
+    quint64 m_tokenId = 0; // of the hold of m_current
     qint64 m_endedHolds = 0;
+    Standing m_standing = Standing::Unreported;
     bool m_isExclusive = true;
+    bool m_hasMemberLocks = false;
 };
 
 } // namespace lockscope

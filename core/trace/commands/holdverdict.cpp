@@ -43,32 +43,39 @@ StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const 
     return kind == Kind::Overwrite ? Written : Unknown;
 }
 
+StepDetail stepDetailOf(const LockEffect& effect, const KeyChange& change, StepOutcome outcome)
+{
+    if (effect.hasWrongType)
+        return StepDetail::WrongType;
+    if (change.hasFailed || effect.hasRejectedTtl)
+        return StepDetail::InvalidTtl;
+    return outcome == StepOutcome::NoEffect ? change.token.origin : StepDetail::None;
+}
+
 } // namespace
 
 StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& verdict)
 {
     using enum StepOutcome;
-    const auto& [key, effect, change, tokenId, wasKnown] = applied;
-    const KeyTrace& trace = key.trace;
-    StepVerdict step { .tokenId = effect.hasNoToken ? 0 : tokenId,
+    const auto& [key, effect, change, wasKnown] = applied;
+    if (!key.member.isEmpty() || key.trace.isShared())
+        return { .isOnMember = !key.member.isEmpty(), .isShared = key.trace.isShared() };
+
+    StepVerdict step { .token = change.token,
         .ttlUs = verdict.grantedUs,
+        .provenRefusalUs = change.provenRefusalUs,
         .outcome = stepOutcomeOf(key, effect, change),
-        .isStep = key.member.isEmpty() && !effect.servesOtherWork
+        .isStep = !effect.servesOtherWork
             && (effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
-        .isShared = trace.isShared(),
-        .isMistake = verdict.mistake != 0,
-        .endsHold = change.has(TracedEvent::Kind::Ended),
-        .retractsHold = change.has(TracedEvent::Kind::Retracted) };
-    if (!trace.holds().empty()) {
-        const TracedHold& hold = trace.holds().front();
-        step.held = { hold.token.id, hold.sinceUs, hold.expiresUs, true, hold.isExact, hold.isCertain };
-    }
+        .isMistake = verdict.mistake != 0 };
+    step.detail = stepDetailOf(effect, change, step.outcome);
 
     if (step.outcome == Acquired)
         step.ttlUs = effect.leaseUs();
     if (step.outcome == Acquired || step.outcome == Refused) {
         const bool isAmbiguous = effect.kind == LockEffect::Kind::Check && !effect.asksToAcquire;
-        step.isCertain = !isAmbiguous && (step.held.isCertain || verdict.outcome == CommandOutcome::Refused);
+        const bool isHoldCertain = !key.trace.holds().empty() && key.trace.holds().front().isCertain;
+        step.isCertain = !isAmbiguous && (isHoldCertain || verdict.outcome == CommandOutcome::Refused);
     } else if (step.outcome != Read && step.outcome != Written && step.outcome != Unknown) {
         // The steps of a script prove its outcome, whatever is known about the key.
         step.isCertain = wasKnown || verdict.outcome != CommandOutcome::Unknown;

@@ -13,28 +13,18 @@ namespace lockscope {
 
 struct CommandVerdict;
 
-/// Who holds a key that has at most one holder. See TracedHold.
-struct HeldState {
-    quint64 tokenId = 0;
-    qint64 sinceUs = 0;
-    qint64 expiresUs = traceNever;
-    bool isHeld = false;
-    bool isExact = false;
-    bool isCertain = false;
-};
-
-/// What one command means for the hold of its key.
+/// What one command means for the hold of its key. The key's HoldEvents say which holds it has begun or ended.
 struct StepVerdict {
-    HeldState held {}; ///< after the command
-    quint64 tokenId = 0; ///< that the command passed; else 0
+    PassedToken token {};
     qint64 ttlUs = 0; ///< that it set; else 0
+    qint64 provenRefusalUs = 0; ///< see KeyChange
     StepOutcome outcome = StepOutcome::Unknown;
+    StepDetail detail = StepDetail::None;
     bool isCertain = true;
     bool isStep = false; ///< false for an inspection, and for a lock that is only one member of its key
+    bool isOnMember = false; ///< the lock is only one member of its key
     bool isShared = false; ///< the key has had several holders at once
     bool isMistake = false;
-    bool endsHold = false;
-    bool retractsHold = false;
 };
 
 /// An effect that `key` has just applied. Refers to values that the caller owns.
@@ -42,7 +32,6 @@ struct AppliedEffect {
     const TracedKey& key;
     const LockEffect& effect;
     const KeyChange& change;
-    quint64 tokenId = 0; ///< that the command passed; else 0
     bool wasKnown = false; ///< the key's state, before the effect
 };
 

@@ -25,6 +25,27 @@ struct WriteOptions {
     CommandWords fields; ///< what follows `FIELDS count`
 };
 
+/// The server accepts neither a fraction, a plus sign nor a leading zero.
+bool isServerInteger(std::string_view text)
+{
+    qint64 number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc() && end == text.data() + text.size()
+        && (text == "0" || text[text.starts_with('-') ? 1 : 0] != '0');
+}
+
+/// For EXPIRE and its relatives, which delete the key if the TTL is not positive.
+qint64 expiryOfTtlCommand(MonitorVerb unit, std::string_view amount, qint64 nowUs)
+{
+    return isServerInteger(amount) ? monitorExpiry(unit, amount, nowUs) : traceInvalidTtl;
+}
+
+/// For the commands that write a value with its TTL.
+qint64 expiryOfWrite(MonitorVerb unit, std::string_view amount, qint64 nowUs)
+{
+    return monitorInteger(amount) > 0 ? expiryOfTtlCommand(unit, amount, nowUs) : traceInvalidTtl;
+}
+
 WriteOptions writeOptionsOf(CommandWords words, qint64 nowUs)
 {
     using enum WriteOptions::Condition;
@@ -38,10 +59,7 @@ WriteOptions writeOptionsOf(CommandWords words, qint64 nowUs)
         const auto isWord = [word = words[i]](const auto& entry) { return isMonitorWord(word, entry.first); };
         const bool hasOperand = i + 1 < words.size();
         if (const auto* unit = std::ranges::find_if(units, isWord); unit != std::end(units) && hasOperand) {
-            const std::string_view amount = words[++i];
-            const bool isValid
-                = monitorInteger(amount) > 0 && amount.find_first_not_of("0123456789") == std::string_view::npos;
-            options.expiresUs = isValid ? monitorExpiry(unit->second, amount, nowUs) : traceInvalidTtl;
+            options.expiresUs = expiryOfWrite(unit->second, words[++i], nowUs);
         } else if (const auto* entry = std::ranges::find_if(conditions, isWord); entry != std::end(conditions)) {
             // The server tests the key before its fields, whatever the order of the options.
             if (entry->first.starts_with('f') && options.condition != None)
@@ -93,7 +111,7 @@ CommandEffect ttlWrite(std::string_view key, qint64 expiresUs, const WriteOption
     effect.ttlRule = options.ttlRule;
     if (options.ttlRule == TtlRule::Always && options.condition != WriteOptions::Condition::None)
         effect.ttlRule = options.condition == WriteOptions::Condition::IfAbsent ? TtlRule::IfNone : TtlRule::IfAny;
-    if (expiresUs <= nowUs)
+    if (expiresUs <= nowUs && expiresUs != traceInvalidTtl)
         effect.kind = effect.ttlRule == TtlRule::Always ? EffectKind::Delete : EffectKind::Invalidate;
     return effect;
 }
@@ -133,12 +151,12 @@ std::optional<CommandEffect> keyEffectOf(const MonitorLine& line)
     if (line.verb == DelIfEq)
         return CommandEffect { EffectKind::ReleaseIf, key, words[1] };
     if (line.verb == SetEx || line.verb == PSetEx) {
-        options.expiresUs = monitorExpiry(line.verb == SetEx ? Expire : PExpire, words[1], line.timeUs);
+        options.expiresUs = expiryOfWrite(line.verb == SetEx ? Expire : PExpire, words[1], line.timeUs);
         return words.size() > 2 ? std::optional(valueWrite(key, words[2], options)) : std::nullopt;
     }
     options = writeOptionsOf(words.subspan(2), line.timeUs);
     if (line.verb >= Expire)
-        return ttlWrite(key, monitorExpiry(line.verb, words[1], line.timeUs), options, line.timeUs);
+        return ttlWrite(key, expiryOfTtlCommand(line.verb, words[1], line.timeUs), options, line.timeUs);
     if (line.verb == SetNx)
         options.condition = WriteOptions::Condition::IfAbsent;
     return valueWrite(key, words[1], options);
@@ -209,7 +227,7 @@ void readFieldListEffects(const MonitorLine& line, std::vector<CommandEffect>& e
             effect.kind = EffectKind::Invalidate;
     } else if (hasAmount) {
         const auto unit = MonitorVerb(int(line.verb) - int(HExpire) + int(Expire));
-        effect = ttlWrite(key, monitorExpiry(unit, line.arguments[1], line.timeUs), options, line.timeUs);
+        effect = ttlWrite(key, expiryOfTtlCommand(unit, line.arguments[1], line.timeUs), options, line.timeUs);
     } else if (line.verb == HPersist || options.expiresUs) {
         effect = ttlWrite(key, options.expiresUs.value_or(traceNever), options, line.timeUs);
     }

@@ -63,6 +63,8 @@ struct LockEffect {
     bool isCounter = false; ///< Attempt: HINCRBY, which succeeded if it returned 1
     bool isByDigest = false; ///< RenewIf: the command compared a digest, which may be that of another value
     bool hasNoToken = false; ///< `token` only stands in for a value that identifies no holder
+    bool isTokenGuessed = false; ///< several arguments of the script could be the token, and no step shows which
+    bool hasRejectedTtl = false; ///< the script wrote the key, and the server then rejected its TTL
     bool isAtomic = false; ///< part of a script or a transaction
     bool isSoleKey = false; ///< the script accessed no other key
     bool deletesKey = false; ///< Release: the script deleted the whole key, with any other holders

@@ -126,6 +126,13 @@ void ScriptCall::addStep(const MonitorLine& line, std::span<const CommandEffect>
         if (needsCollection && use->type == KeyType::String && !use->deletes)
             use->collection = collectionOfCommand(line.name);
 
+        // An error does not undo what the script has written.
+        const bool hasWritten = use->writes || use->attempts || use->attemptsMember;
+        if (hasWritten && step.kind == LockEffect::Kind::Expire && step.expiresUs == traceInvalidTtl) {
+            use->hasRejectedTtl = true;
+            continue;
+        }
+
         if (isMemberVerb(line.verb))
             return addMemberStep(*use, line.verb, effects);
         addKeyStep(*use, line.verb, step);
@@ -332,6 +339,9 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.type = use.type;
     effect.collection = use.collection;
     effect.token = use.token.empty() && !hasWritten ? likeliestToken() : use.token;
+    effect.isTokenGuessed = use.token.empty() && !hasWritten && m_candidateCount > 1
+        && std::ranges::count_if(std::span(m_candidates).first(m_candidateCount), looksLikeLockToken) != 1;
+    effect.hasRejectedTtl = use.hasRejectedTtl;
     effect.expected = use.expected;
     effect.member = use.member;
     effect.companionField = use.companionField;

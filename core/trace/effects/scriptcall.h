@@ -50,6 +50,7 @@ private:
         bool removesMember = false;
         bool deletes = false;
         bool setsTtl = false;
+        bool hasRejectedTtl = false; ///< see LockEffect
         bool changesMembers = false; ///< in a way that names no holder
         bool changesKey = false; ///< in a way that is not modeled
         bool hasWriteCommand = false; ///< other than the removal of a range, with which locks drop expired entries

@@ -8,6 +8,8 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostTracedHolds = 256;
+/// The next command on the key consumes them, so only readings and Lockscope's own commands can add more.
+constexpr size_t mostHoldEvents = 8;
 
 } // namespace
 
@@ -22,6 +24,56 @@ void KeyLedger::report(const TracedEvent& event)
     m_counts.take(event);
     m_change.take(event);
     m_story.take(event, m_changedUs, mayBeShared());
+    if (m_hasSteps && !m_isShared && event.hold && event.kind != TracedEvent::Kind::Renewed
+        && event.kind != TracedEvent::Kind::ReleasedUnseen)
+        queueForSteps(event);
+}
+
+void KeyLedger::queueForSteps(const TracedEvent& event)
+{
+    const TracedHold& hold = *event.hold;
+    HoldEvent queued { event.kind, event.ending, event.effect != nullptr, hold.isCertain, hold.isPlainWrite,
+        std::max(event.atUs, hold.talliedUs), hold.token.id, hold.leaseUs, hold.wait };
+    // A hold that is inferred after a later one has begun has no place in the steps.
+    if (queued.beginsHold() && !hold.isCertain && !m_holds.empty())
+        return;
+
+    // As in the story, the write is certainly an acquisition only if no earlier lease can have lasted until then.
+    if (event.kind == TracedEvent::Kind::Found && event.isFirstWriteOfHold()) {
+        queued.kind = TracedEvent::Kind::Acquired;
+        queued.leaseUs = event.effect->leaseUs();
+        queued.isCertain = queued.leaseUs > 0 && event.atUs - m_changedUs > queued.leaseUs;
+    }
+    if (queued.kind == TracedEvent::Kind::Acquired)
+        queued.peer = hold.peers.latest();
+
+    if (m_holdEvents.size() == mostHoldEvents)
+        m_holdEvents.erase(m_holdEvents.begin());
+    // The proof of one hold refutes the previous one, whose end is therefore reported later.
+    const bool isRefuted = !queued.beginsHold() && !m_holdEvents.empty() && m_holdEvents.back().beginsHold()
+        && m_holdEvents.back().tokenId != queued.tokenId;
+    m_holdEvents.insert(m_holdEvents.end() - (isRefuted ? 1 : 0), std::move(queued));
+}
+
+HolderWait KeyLedger::waitBefore(const PeerRef& peer, const TokenFacts& token, qint64 timeUs) const
+{
+    if (m_waits.attempts().empty() || !peer)
+        return {};
+    const TokenTrail* trail = m_waits.trail(token.id);
+    const auto found = m_waits.attempts().find(trail ? trail->waitId : traceAskerId(peer, token));
+    if (found == m_waits.attempts().end())
+        return {};
+
+    // An attempt that was first taken for a refusal is the acquisition itself.
+    const TracedWait& wait = found->second;
+    const qint32 mistaken = trail && trail->lastUs == timeUs ? 1 : 0;
+    if (trail && token.isUnique && (wait.sleeps || wait.readsTtl || timeUs - trail->lastUs <= slowestTracedRetryUs))
+        return { timeUs - trail->sinceUs, trail->retries + 1 - mistaken, true };
+
+    // Another thread of the connection waits with a token of its own.
+    if (wait.attempts == 0 || (wait.repeatsUniqueToken && !trail) || (!wait.sleeps && !wait.isRetrying(timeUs)))
+        return {};
+    return { timeUs - wait.sinceUs, qint32(wait.attempts) - mistaken, wait.sleeps };
 }
 
 TracedHold& KeyLedger::beginHold(TracedHold hold, const LockEffect* effect)
@@ -86,6 +138,7 @@ TracedHold& KeyLedger::acquire(const LockEffect& effect, const TokenFacts& token
         .clientId = m_waits.tally().admit(effect.peer()),
         .sinceUs = effect.timeUs,
         .expiresUs = effect.expiresUs,
+        .wait = waitBefore(effect.peer(), token, effect.timeUs),
         .isExact = true,
         .isCertain = isCertain,
         .isPlainWrite = isPlainWrite };
@@ -109,6 +162,7 @@ TracedHold KeyLedger::holdFromTrail(TokenTrail trail, bool isCertain)
         .lastActiveUs = trail.lastUs,
         .isExact = true,
         .isCertain = isCertain };
+    hold.wait = waitBefore(hold.peers.latest(), hold.token, hold.sinceUs);
     m_waits.retractFailure(trail.clientId);
     endWaitOf(hold);
     return hold;

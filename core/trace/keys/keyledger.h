@@ -9,8 +9,8 @@
 
 namespace lockscope {
 
-/// Keeps the holds and waits of one key, and reports each change as a TracedEvent to its counts and its story. It does
-/// not decide what a command has done; KeyTrace does. Memory use is bounded. No I/O. Not thread-safe.
+/// Keeps the holds and waits of one key, and reports each change as a TracedEvent to its counts, its story and its
+/// steps. It does not decide what a command has done; KeyTrace does. Memory use is bounded. No I/O. Not thread-safe.
 class KeyLedger {
 public:
     /// `nowUs`: the start of the period in which the key's changes are all visible.
@@ -22,6 +22,11 @@ public:
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
     [[nodiscard]] const KeyStory& story() const { return m_story; }
     [[nodiscard]] KeyStory& story() { return m_story; }
+    /// The latest events that the steps have not consumed, oldest first. The consumer clears them.
+    [[nodiscard]] std::vector<HoldEvent>& holdEvents() { return m_holdEvents; }
+    [[nodiscard]] const std::vector<HoldEvent>& holdEvents() const { return m_holdEvents; }
+    /// The lock is only one member of its key, so it has no steps.
+    void omitHoldEvents() { m_hasSteps = false; }
     /// The sums by client, with the current holds and waits cut off at that time. See KeyWaits for `present`.
     [[nodiscard]] KeyTally tally(qint64 nowUs, std::span<const TracedWait* const> present = {}) const;
     /// The same without a copy, for a trace that is about to be dropped.
@@ -80,6 +85,9 @@ protected:
     void settlePresumedRefusals(bool isFree);
 
 private:
+    void queueForSteps(const TracedEvent& event);
+    /// The wait that an acquisition at that time ends. Call this before endWaitOf().
+    [[nodiscard]] HolderWait waitBefore(const PeerRef& peer, const TokenFacts& token, qint64 timeUs) const;
     void tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const;
     [[nodiscard]] KeyTally settled(KeyTally tally, qint64 nowUs, std::span<const TracedWait* const> present) const;
 
@@ -88,7 +96,9 @@ private:
     KeyCounts m_counts;
     KeyStory m_story;
     KeyChange m_change;
+    std::vector<HoldEvent> m_holdEvents;
 
+    bool m_hasSteps = true;
     bool m_isShared = false;
     bool m_hasPermits = false; // holders are the members of a sorted set
     bool m_hasDroppedHolds = false;

@@ -79,7 +79,7 @@ void KeyMistakes::noteFailure(const PeerRef& peer, const TokenFacts& token)
     for (LostHold& lost : m_lostHolds) {
         const bool isOwn = lost.hold.peers.contains(peer);
         lost.hasPeerMovedOn = lost.hasPeerMovedOn || isOwn;
-        m_hasSurvivor = m_hasSurvivor || (isOwn && m_overruns.holders.contains(peer));
+        m_hasSurvivor = m_hasSurvivor || (isOwn && m_overruns && m_overruns->holders.contains(peer));
     }
     std::erase_if(
         m_lostHolds, [&](const LostHold& lost) { return token.isDistinct && lost.hold.token.id == token.id; });
@@ -128,10 +128,13 @@ void KeyMistakes::judgeFirstTtl(const LockEffect& effect)
 
     // Other clients can take the lock over after its deadline, even without a TTL. The time of the acquisition, which
     // is close to the end of a short TTL, is no deadline.
-    const bool isDeadline = std::abs(m_offeredTimeUs - effect.expiresUs)
-        < std::min(sameDeadlineUs, std::abs(m_offeredTimeUs - effect.timeUs));
-    report(TraceFinding::Kind::NonAtomicAcquire, isDeadline ? TraceSeverity::Info : TraceSeverity::Warning,
-        TraceCertainty::Observed, effect.peer());
+    const bool isRejected = effect.expiresUs == traceInvalidTtl;
+    const bool isDeadline = isRejected ? m_offeredTimeUs > effect.timeUs + traceSecond
+                                       : std::abs(m_offeredTimeUs - effect.expiresUs)
+            < std::min(sameDeadlineUs, std::abs(m_offeredTimeUs - effect.timeUs));
+    TracedIncident& incident = report(TraceFinding::Kind::NonAtomicAcquire,
+        isDeadline ? TraceSeverity::Info : TraceSeverity::Warning, TraceCertainty::Observed, effect.peer());
+    incident.isTtlRejected = incident.isTtlRejected || isRejected;
 }
 
 void KeyMistakes::judgeExtension(TracedHold& hold, const PeerRef& peer)
@@ -257,6 +260,16 @@ bool KeyMistakes::hasLostHold(quint64 tokenId, const PeerRef& peer) const
     });
 }
 
+quint64 KeyMistakes::formerTokenIn(const LockEffect& effect, const TokenFacts& token) const
+{
+    for (const LostHold& lost : m_lostHolds) {
+        const TokenFacts& held = lost.hold.token;
+        if (held.id == token.id || (held.isDistinct && std::ranges::count(effect.argumentIds, held.id) > 0))
+            return held.id;
+    }
+    return std::ranges::count(m_endedTokens, token.id) > 0 ? token.id : 0;
+}
+
 void KeyMistakes::judgeOverwrite(const PeerRef& peer, const TokenFacts& token)
 {
     const auto lost = std::ranges::find_if(
@@ -322,10 +335,13 @@ void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool
     const bool hasStoppedRetrying
         = !hold.hasRefusedHolder && hold.retryIntervalUs > 0 && hold.retryIntervalUs * 3 < hold.leaseUs;
     if (isEverReleased || hasStoppedRetrying) {
-        ++m_overruns.count;
-        m_overruns.leaseUs = hold.leaseUs;
-        m_overruns.holders.add(hold.peers.latest());
-        m_overruns.waiters.add(waiter);
+        if (!m_overruns)
+            m_overruns = std::make_unique<TracedOverruns>();
+        ++m_overruns->count;
+        m_overruns->wrongReleases += hold.hasWrongRelease ? 1 : 0;
+        m_overruns->leaseUs = hold.leaseUs;
+        m_overruns->holders.add(hold.peers.latest());
+        m_overruns->waiters.add(waiter);
     } else if (hold.hasRefusedHolder) {
         ++m_throttledHolds;
     }
@@ -334,8 +350,8 @@ void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool
 const TracedOverruns* KeyMistakes::overruns() const
 {
     // Two holders can crash in a row.
-    const bool isRepeated = m_overruns.count >= (m_hasSurvivor ? 2 : 3);
-    return isRepeated && m_overruns.count > 3 * m_throttledHolds ? &m_overruns : nullptr;
+    const bool isRepeated = m_overruns && m_overruns->count >= (m_hasSurvivor ? 2 : 3);
+    return isRepeated && m_overruns->count > 3 * m_throttledHolds ? m_overruns.get() : nullptr;
 }
 
 void KeyMistakes::revokeSuccessor(const PeerRef& peer)
@@ -375,7 +391,8 @@ void KeyMistakes::reportLateUse(const LostHold& lost, const LockEffect& effect, 
             certaintyIf(hold.isCertain && !effect.peer()->isAnonymous), effect.peer(),
             overlaps ? lost.successor : nullptr, lateUs);
     if (incident.measureUs == lateUs)
-        incident.lease = { hold.leaseUs, hold.lastRenewedUs > 0, hold.firstLeaseUs, effect.timeUs - hold.sinceUs };
+        incident.lease = { hold.leaseUs, hold.lastRenewedUs > 0, hold.firstLeaseUs, effect.timeUs - hold.sinceUs,
+            hold.hasStoppedRenewing() };
 }
 
 void KeyMistakes::reportForeignRelease(

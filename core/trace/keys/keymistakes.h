@@ -7,6 +7,7 @@
 
 #include <array>
 #include <functional>
+#include <memory>
 
 namespace lockscope {
 
@@ -25,6 +26,7 @@ struct ExpiredLease {
     bool isFromRenewal = false; ///< false: the acquisition set `leaseUs`
     qint64 firstLeaseUs = 0; ///< see TracedHold
     qint64 workUs = 0; ///< from the acquisition to the late use; a lower bound
+    bool hasStoppedRenewing = false; ///< see TracedHold
 };
 
 /// A mistake that one client made on one key, once or repeatedly.
@@ -41,11 +43,13 @@ struct TracedIncident {
     qint64 measureUs = 0;
     LockLoss loss = LockLoss::Unknown; ///< LostLock only
     ExpiredLease lease {}; ///< WorkOutlastsTtl: of the hold that `measureUs` describes
+    bool isTtlRejected = false; ///< NonAtomicAcquire: the server has rejected the second command
 };
 
 /// Holds of one key that expired while their holders appeared to work and other clients waited.
 struct TracedOverruns {
     qint64 count = 0;
+    qint64 wrongReleases = 0; ///< of `count`, the holds with TracedHold::hasWrongRelease
     qint64 leaseUs = 0; ///< of the latest
     PeerSet holders;
     PeerSet waiters;
@@ -155,12 +159,17 @@ public:
     [[nodiscard]] bool has(TraceFinding::Kind kind, TraceSeverity leastSeverity = TraceSeverity::Info) const;
     /// Whether the peer's host has lost a hold with this token, and has not used the token since.
     [[nodiscard]] bool hasLostHold(quint64 tokenId, const PeerRef& peer) const;
+    /// The token of a recently ended hold that the effect passes, as `token` or as any argument; else 0.
+    [[nodiscard]] quint64 formerTokenIn(const LockEffect& effect, const TokenFacts& token) const;
     [[nodiscard]] qint64 refusedRenewals() const { return m_refusedRenewals; }
     [[nodiscard]] qint64 lateReads() const { return m_lateReads; } ///< see TracedLock
     /// False if evidence or culprits were dropped, so that there may be more mistakes.
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
     [[nodiscard]] bool isEmpty() const { return m_incidents.empty() && !overruns(); }
-    [[nodiscard]] size_t entryCount() const { return m_lostHolds.size() + m_incidents.size() + m_reads.size(); }
+    [[nodiscard]] size_t entryCount() const
+    {
+        return m_lostHolds.size() + m_incidents.size() + m_reads.size() + (m_overruns ? 1 : 0);
+    }
 
 private:
     /// A hold that ended without its holder's release.
@@ -205,16 +214,16 @@ private:
     std::vector<Renewer> m_renewers;
     std::array<quint64, 4> m_endedTokens {}; // the latest first
     MistakeSet m_reported;
+    bool m_isComplete = true;
+    bool m_hasSurvivor = false; // a client has come back after its hold overran
     qint64 m_attemptWithoutTtlUs = 0;
     qint64 m_offeredTimeUs = 0; // the token of that attempt, if it is a Unix time
     qint64 m_refusedRenewals = 0;
     qint64 m_lateReads = 0;
-    bool m_isComplete = true;
-    TracedOverruns m_overruns;
+    std::unique_ptr<TracedOverruns> m_overruns; // null until the first, because most keys have none
     TracedBurst m_burst; // the current one
     TracedBurst m_isolatedBurst;
     qint64 m_throttledHolds = 0; // expired holds whose holder did not behave as if it held a lock
-    bool m_hasSurvivor = false; // a client has come back after its hold overran
 };
 
 } // namespace lockscope

@@ -23,13 +23,6 @@ bool isWriteWithoutCondition(const LockEffect* effect)
     return effect && (effect->kind == LockEffect::Kind::Overwrite || effect->kind == LockEffect::Kind::Replace);
 }
 
-/// Some libraries acquire and renew with one script, which reads the key and then writes the token.
-bool isFirstWriteOfHold(const TracedEvent& event)
-{
-    return event.effect && event.effect->kind == LockEffect::Kind::Grant && event.effect->type == KeyType::String
-        && !event.hold->isExact && event.hold->sinceUs == event.effect->timeUs;
-}
-
 } // namespace
 
 void KeyStory::add(Entry entry)
@@ -117,7 +110,7 @@ void KeyStory::tellBeginning(const TracedEvent& event, qint64 quietUs)
     if (isWriteWithoutCondition(event.effect)) {
         if (m_log.empty() || m_log.back().step != StoryStep::Overwrote || m_log.back().atUs != event.atUs)
             add({ .step = StoryStep::Overwrote, .atUs = event.atUs, .peer = hold.peers.latest() });
-    } else if (isFirstWriteOfHold(event)) {
+    } else if (event.isFirstWriteOfHold()) {
         // The write is certainly an acquisition only if no earlier lease can have lasted until then.
         const qint64 leaseUs = event.effect->leaseUs();
         m_quietUs = leaseUs > 0 && quietUs > leaseUs ? traceNever : quietUs;
@@ -166,9 +159,8 @@ void KeyStory::tellEnding(const TracedEvent& event, bool isShared)
 {
     const TracedHold& hold = *event.hold;
     Entry entry { .step = StoryStep::Ended, .atUs = event.atUs, .tokenId = hold.token.id, .peer = hold.peers.latest() };
-    if (event.ending == TracedEnding::Expired || (hold.expiresUs <= event.atUs && !event.isRelease())) {
+    if (event.ending == TracedEnding::Expired) {
         entry.step = StoryStep::Expired;
-        entry.atUs = std::min(hold.expiresUs, event.atUs);
         entry.isCertain = hold.isCertain;
     } else if (event.ending == TracedEnding::Deleted
         || (hold.isCertain && isWriteWithoutCondition(event.effect) && !event.isRelease())) {
@@ -194,7 +186,7 @@ void KeyStory::take(const TracedEvent& event, qint64 changedUs, bool isShared)
     using enum TracedEvent::Kind;
     if (event.kind == Acquired || event.kind == Found || event.kind == Confirmed)
         tellBeginning(event, event.atUs - changedUs);
-    else if (event.kind == Renewed && event.hold->isCertain && !isFirstWriteOfHold(event))
+    else if (event.kind == Renewed && event.hold->isCertain && !event.isFirstWriteOfHold())
         tellRenewal(*event.hold);
     else if (event.kind == Ended)
         tellEnding(event, isShared);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/keys/keytrace.h"
 
+#include "trace/keys/passedtoken.h"
+
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
@@ -79,6 +82,8 @@ KeyChange KeyTrace::apply(LockEffect effect)
     change() = { .hasFailed = !m_usage.acceptCommand(effect) };
     if (!change().hasFailed && applyTtlRule(effect))
         change().isWaiting = dispatch(effect, readRequest(effect));
+    else if (change().hasFailed && effect.kind == LockEffect::Kind::Expire)
+        std::ignore = judgeFirstTtl(effect);
     change().mistakes = m_mistakes.reported();
     story().take(effect, change(), mayBeShared());
 
@@ -107,6 +112,9 @@ TokenFacts KeyTrace::readRequest(const LockEffect& effect)
     if ((effect.kind == Attempt || effect.kind == Grant) && state() == TracedLock::State::Free)
         m_mistakes.judgeWakeup(effect, token, waits(), changedUs(), changedUs() > m_expiredUs);
     change().isStrayRelease = m_usage.countUseOfFreeKey(*this, effect, token);
+    change().token = takePassedToken(*this, effect, token);
+    if (change().token.isWrongRelease)
+        openHolds().front().hasWrongRelease = true;
     return token;
 }
 
@@ -187,6 +195,9 @@ void KeyTrace::advance(qint64 nowUs)
 
 void KeyTrace::forget(qint64 nowUs, bool isFlushed)
 {
+    // A key learns of a flush only when it is next used, so its hold may have expired before the flush.
+    if (isFlushed)
+        advance(nowUs);
     m_mistakes.forgetLostHolds();
     for (const TracedHold& hold : openHolds()) {
         if (isFlushed && hold.isCertain && hold.token.isDistinct && hold.expiresUs > nowUs)
@@ -615,8 +626,16 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
         return;
 
     const KeyWaits::Failure failure = noteFailure(effect, token, !effect.isAcquiringScript);
+    const bool isPresumed = failure.isRefusal && state() == TracedLock::State::Unknown;
+    if (failure.provenUs != 0) {
+        change().provenRefusalUs = failure.provenUs;
+        report({ TracedEvent::Kind::Refused, failure.provenUs, nullptr, holds().empty() ? nullptr : &effect });
+        if (isPresumed)
+            notePresumedRefusal();
+    }
+
     noteRefusal(effect, failure);
-    if (failure.isRefusal && state() == TracedLock::State::Unknown)
+    if (isPresumed)
         notePresumedRefusal();
 }
 
@@ -635,13 +654,21 @@ void KeyTrace::onOwnershipCheck(const LockEffect& effect, const TokenFacts& toke
         hold->lastActiveUs = effect.timeUs;
 }
 
-void KeyTrace::onExpire(const LockEffect& effect)
+/// Returns whether the command gives the key's only hold its first TTL, unless the server rejects it.
+bool KeyTrace::judgeFirstTtl(const LockEffect& effect)
 {
     const PeerRef& peer = effect.peer();
     const bool isFirstTtl = holds().size() == 1 && openHolds().front().expiresUs == traceNever
         && openHolds().front().isExact && isSameHost(openHolds().front().peers.latest(), peer);
     if (peer->keyWithoutTtl == effect.keyId || isFirstTtl)
         m_mistakes.judgeFirstTtl(effect);
+    return isFirstTtl;
+}
+
+void KeyTrace::onExpire(const LockEffect& effect)
+{
+    const PeerRef& peer = effect.peer();
+    const bool isFirstTtl = judgeFirstTtl(effect);
     for (TracedHold& hold : openHolds()) {
         if (isFirstTtl) {
             setLease(hold, effect);
@@ -856,7 +883,8 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
         const bool isGone = state.holders.empty() || (hold.isExact && hold.token.isUnique);
         if (hold.mayBeLost && isGone && !isShared() && hold.expiresUs > readUs + traceSecond)
             m_mistakes.reportLoss(hold, LockLoss::Unknown, nullptr);
-        endHold(hold, TracedEnding::Unseen, readUs);
+        endHold(
+            hold, hold.token.id == 0 && !state.holders.empty() ? TracedEnding::Unseen : TracedEnding::Vanished, readUs);
         if (holds().empty())
             waits().noteHandover();
     }
@@ -883,8 +911,12 @@ size_t KeyTrace::approximateBytes() const
 {
     // An entry can keep connections alive that the peer table would otherwise drop.
     constexpr size_t perEntry = 700;
+    // The entry of a hold includes the room for its first event.
+    static_assert(sizeof(TracedHold) + sizeof(TracePeer) + sizeof(HoldEvent) <= perEntry);
+    const size_t furtherEvents = holdEvents().capacity() - std::min(holdEvents().capacity(), holds().size());
+
     return perEntry * (holds().size() + waits().entryCount() + m_mistakes.entryCount())
-        + waits().tally().approximateBytes() + story().approximateBytes();
+        + waits().tally().approximateBytes() + story().approximateBytes() + furtherEvents * sizeof(HoldEvent);
 }
 
 } // namespace lockscope

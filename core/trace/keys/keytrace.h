@@ -64,6 +64,7 @@ private:
     void onAskingScript(const LockEffect& effect, const TokenFacts& token);
     void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
     void onOwnershipCheck(const LockEffect& effect, const TokenFacts& token);
+    [[nodiscard]] bool judgeFirstTtl(const LockEffect& effect);
     void onExpire(const LockEffect& effect);
     void onDelete(const LockEffect& effect);
     [[nodiscard]] bool onOverwrite(const LockEffect& effect, const TokenFacts& token);

@@ -5,12 +5,11 @@
 
 namespace lockscope {
 
-namespace {
-
-/// Some libraries set the TTL again right after they acquire a lock.
-constexpr qint64 shortestRenewalIntervalUs = 50 * traceMillisecond;
-
-} // namespace
+bool TracedHold::hasStoppedRenewing() const
+{
+    const bool wasShortened = beats == 0 && leaseUs + sameExpiryUs < firstLeaseUs;
+    return renewalIntervalUs > 0 && renewalIntervalUs < leaseUs && !wasShortened;
+}
 
 void TracedHold::noteRenewal(const LockEffect& effect)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/holdsteps.h"
 #include "trace/effects/lockeffect.h"
 #include "trace/effects/tokenfacts.h"
 
@@ -12,6 +13,9 @@ namespace lockscope {
 inline constexpr qint64 longestAcquisitionUs = traceSecond;
 /// Two expiry times or leases are the same if they agree within this.
 inline constexpr qint64 sameExpiryUs = 100 * traceMillisecond;
+
+/// Some libraries set the TTL again right after they acquire a lock.
+inline constexpr qint64 shortestRenewalIntervalUs = 50 * traceMillisecond;
 
 /// One token's possession of a key.
 struct TracedHold {
@@ -31,6 +35,7 @@ struct TracedHold {
     qint64 extenderChanges = 0; ///< how often that client's host has changed
     qint64 talliedUs = 0; ///< when it seemed to end, so that the tally has it up to then; else 0
     qint64 beats = 0; ///< consecutive renewals that checked the token and extended the lease
+    HolderWait wait {};
     bool isExact = false; ///< the acquisition was observed at `sinceUs`
     /// False: the hold is an assumption about an attempt on a key whose state was unknown.
     bool isCertain = true;
@@ -42,9 +47,12 @@ struct TracedHold {
     bool wasChecked = false; ///< a script of its holder has changed nothing, and the holder has not renewed since
     bool hadWaiter = false; ///< when it expired
     bool mayBeLost = false; ///< its latest script call looked like a refused renewal
+    bool hasWrongRelease = false; ///< see PassedToken::isWrongRelease
 
     /// An attempt that may have been refused does not show that the lock stayed held.
     [[nodiscard]] bool hasFailedRelease() const { return failedReleaseUs != 0 && isCertain; }
+    /// For a hold that has expired: whether its renewals would have kept it, had they continued.
+    [[nodiscard]] bool hasStoppedRenewing() const;
     /// Measures the rhythm of the renewals. Call this before the renewal's TTL replaces the current one.
     void noteRenewal(const LockEffect& effect);
 };

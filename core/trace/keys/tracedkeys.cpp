@@ -247,6 +247,7 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
     m_members[effect.keyId].push_back(id);
     TracedKey& added = insert(id, effect.database, traceBytes(effect.key), effect.type);
     added.member = member.toByteArray();
+    added.trace.omitHoldEvents();
     noteIfSought(added, member);
     added.isCounter = effect.isCounter;
     // Adding to a set and incrementing a field are too common for a name alone to make them locks.

@@ -37,6 +37,7 @@ struct TracedKey {
     bool isUnreadable = false; ///< the server refused a reading
     bool isQueuedForReading = false;
     bool wasAskedAsCollection = false; ///< by a lock script, while the key's type was unknown
+    mutable bool wasExamined = false; ///< `guess` is up to date
     quint64 epoch = 0;
     qint64 touchedUs = 0;
     qint64 readUs = 0;
@@ -50,7 +51,6 @@ struct TracedKey {
     qint64 leaseMs = -1; ///< of that token
     DataCollision collision {};
     UnexplainedReads unexplainedReads {};
-    mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
 
     [[nodiscard]] bool isLock() const

@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/search/queryanswer.h"
 #include "locks/evidence/holdsteps.h"
 #include "reports/diagnosisreport.h"
 #include "reports/facts/holdsteptext.h"
 #include "reports/tracetext.h"
 #include "support/buildpaths.h"
-#include "support/replay/replay.h"
-#include "support/storycapture.h"
+#include "support/holdsteptables.h"
 #include "support/testseed.h"
 #include "trace/commands/holdrecorder.h"
 
-#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRandomGenerator>
 #include <QRegularExpression>
-#include <QTemporaryDir>
 #include <QTest>
 
 using namespace lockscope;
@@ -29,58 +25,6 @@ constexpr const char* secondWorker = "10.0.0.2:1";
 constexpr const char* overrunScenario
     = "worker key=lock:invoice:42 ttl=8s work=12s release=del start=1s name=billing-1 host=10.0.3.7\n"
       "worker key=lock:invoice:42 ttl=8s work=6s release=del retry=100ms start=3s name=billing-2 host=10.0.3.8\n";
-
-HoldStepTable stepTableOf(const TraceReport& report, ShownHold shown, const QByteArray& key = storyKey)
-{
-    const FactSheet sheet { .key = key, .activity = keyActivityOf(report, 0, key) };
-    return holdStepTable(&sheet, shown);
-}
-
-/// The rows without their times.
-QStringList stepsWithoutTimes(const HoldStepTable& table)
-{
-    QStringList rows;
-    for (const HoldStepRow& row : table.rows)
-        rows += u"%1 %2 %3"_s.arg(row.client, row.command, row.outcome.section(u", until"_s, 0, 0)).simplified();
-    return rows;
-}
-
-QStringList oddStepsOf(const MonitorCapture& capture)
-{
-    return stepsWithoutTimes(stepTableOf(storyReportOf(capture), ShownHold::Odd));
-}
-
-Incident incidentWithSteps(const replay::Scenario& scenario, const QByteArray& argument = {})
-{
-    replay::ModelWorkload workload(scenario, scenario.originMs);
-    workload.runUntil(scenario.originMs, [](const QByteArray&) {});
-    replay::Replay observer(workload, true);
-    if (!argument.isEmpty())
-        observer.ask(LockQuery::ofArgument(argument));
-
-    Incident incident { observer.diagnose(), {}, {} };
-    if (const std::optional<QueryAnswer>& answer = observer.answer())
-        incident.answer = std::make_shared<const QueryAnswer>(*answer);
-    incident.facts = observer.facts(incident.diagnosis);
-    return incident;
-}
-
-/// `lines` are those of a scenario.
-Incident incidentWithSteps(const QByteArray& lines, const QByteArray& argument = {})
-{
-    const QTemporaryDir folder;
-    if (QFile file(folder.filePath(u"one.scenarios"_s)); file.open(QIODevice::WriteOnly))
-        file.write("scenario one\n" + lines);
-    return incidentWithSteps(replay::readScenarios(folder.path()).value(0), argument);
-}
-
-QString shortReportOf(const Incident& incident) { return incidentToText(incident, false, 80, TextReader::Person); }
-
-QJsonArray jsonListOf(const Incident& incident, QStringView name)
-{
-    const QJsonObject document = QJsonDocument::fromJson(incidentToJson(incident)).object();
-    return document[name].toArray();
-}
 
 /// What is wrong with the steps of a problem or group; empty if nothing is.
 QString faultOfJsonSteps(const QJsonArray& steps)
@@ -147,7 +91,7 @@ void HoldStepsTest::aLateDeleteFollowsTheExpiry()
     const HoldStepTable table = stepTableOf(storyReportOf(capture), ShownHold::Odd);
     QCOMPARE(stepsWithoutTimes(table),
         QStringList({ u"a SET NX A acquired, TTL 8.0 s"_s, u"b SET NX B refused 80 times"_s, u"expired"_s,
-            u"b SET NX B acquired, TTL 8.0 s"_s, u"a DEL released another's hold"_s }));
+            u"b SET NX B acquired, TTL 8.0 s (next holder)"_s, u"a DEL released another's hold"_s }));
     QCOMPARE(table.rows.at(2).time, u"+8.0 s");
     QCOMPARE(table.rows.at(4).tone, CardTone::Critical);
     QVERIFY(table.showsMistake);
@@ -167,7 +111,7 @@ void HoldStepsTest::theExceptionKeepsItsRow()
 
     const QStringList steps = stepsWithoutTimes(stepTableOf(storyReportOf(capture), ShownHold::Current));
     QCOMPARE(steps.size(), 4);
-    QVERIFY2(steps.at(1).endsWith(u"refused 60 times") && steps.at(2).endsWith(u"had no effect 60 times"),
+    QVERIFY2(steps.at(1).endsWith(u"refused 60 times") && steps.at(2).contains(u"had no effect 60 times"),
         qPrintable(steps.join(u';')));
     QVERIFY2(steps.at(3).startsWith(u"b EVALSHA A renewed"), qPrintable(steps.at(3)));
 }
@@ -188,8 +132,9 @@ void HoldStepsTest::aHolderIsFollowedThroughLaterHolds()
     const HoldStepTable table = stepTableOf(storyReportOf(capture), ShownHold::Odd);
     const QStringList steps = stepsWithoutTimes(table);
     QCOMPARE(steps.mid(0, 3),
-        QStringList({ u"a SET NX A acquired, TTL 8.0 s"_s, u"expired"_s, u"b SET NX B acquired, TTL 8.0 s"_s }));
-    QCOMPARE(steps.constLast(), u"a EVALSHA A had no effect");
+        QStringList(
+            { u"a SET NX A acquired, TTL 8.0 s"_s, u"expired"_s, u"b SET NX B acquired, TTL 8.0 s (next holder)"_s }));
+    QCOMPARE(steps.constLast(), u"a EVALSHA A had no effect (its hold had ended)");
     QVERIFY2(table.usual.startsWith(u"SET NX, then EVALSHA after 5 ms (998 of "), qPrintable(table.usual));
 }
 
@@ -255,9 +200,9 @@ void HoldStepsTest::aSuccessorAtTheExpiryIsSettled()
         capture->release(firstWorker, storyKey, storyToken(1), false);
     }
 
-    QCOMPARE(oddStepsOf(confirmed).value(2), u"b SET NX B acquired, TTL 8.0 s");
+    QCOMPARE(oddStepsOf(confirmed).value(2), u"b SET NX B acquired, TTL 8.0 s (next holder)");
     QCOMPARE(oddStepsOf(retracted).mid(2, 2),
-        QStringList({ u"b SET NX B probably refused"_s, u"b SET NX B acquired, TTL 8.0 s"_s }));
+        QStringList({ u"b SET NX B probably refused"_s, u"b SET NX B acquired, TTL 8.0 s (next holder)"_s }));
 }
 
 void HoldStepsTest::aForceReleaseIsNoUsualHold()
@@ -322,26 +267,32 @@ void HoldStepsTest::randomCommandsStayWithinTheLimits()
 {
     QRandomGenerator random(testSeed());
     HoldRecorder recorder;
-    HeldState held;
     size_t mostBytes = 0;
     for (qint64 nowUs = 1; nowUs < 200'000'000; nowUs += 10'000) {
-        if (random.bounded(50) == 0)
-            held = { quint64(random.bounded(9)), nowUs, nowUs + random.bounded(900'000), random.bounded(4) > 0,
-                random.bounded(4) > 0, random.bounded(4) > 0 };
-        recorder.take({ .atUs = nowUs,
-                          .untilUs = nowUs,
-                          .address = TracedCapture::client(random.bounded(20)),
-                          .shape = random.bounded(1000U) },
-            { .held = held,
-                .tokenId = quint64(random.bounded(9)),
-                .outcome = StepOutcome(random.bounded(2, int(StepOutcome::Expired))),
+        std::vector<HoldEvent> events;
+        while (random.bounded(20) == 0) {
+            events.push_back({ .kind = TracedEvent::Kind(random.bounded(int(TracedEvent::Kind::ReleasedUnseen))),
+                .ending = TracedEnding(random.bounded(int(TracedEnding::Unseen) + 1)),
+                .hasCommand = random.bounded(2) == 0,
+                .isCertain = random.bounded(4) > 0,
+                .atUs = nowUs,
+                .tokenId = quint64(random.bounded(3)) });
+        }
+        recorder.take(events,
+            { .atUs = nowUs,
+                .untilUs = nowUs,
+                .address = TracedCapture::client(random.bounded(20)),
+                .shape = random.bounded(1000U) },
+            { .token = { quint64(random.bounded(9)) },
+                .outcome = StepOutcome(random.bounded(2, int(StepOutcome::Acquired))),
                 .isStep = true,
                 .isMistake = random.bounded(100) == 0 });
         mostBytes = std::max(mostBytes, recorder.approximateBytes());
     }
     QCOMPARE_LE(mostBytes, size_t(16'384));
 
-    HoldCourse odd = recorder.odd();
+    recorder.finish(nullptr, 0);
+    HoldCourse odd = recorder.oddest(ShownHold::Odd);
     odd.shorten(mostHoldSteps);
     QVERIFY(!odd.steps().empty() && std::ssize(odd.steps()) <= mostHoldSteps);
 }

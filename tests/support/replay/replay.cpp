@@ -278,8 +278,15 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
 
 void Replay::traceFor(Milliseconds time)
 {
+    traceUntil(time, [](const TraceReport&) { return false; });
+}
+
+void Replay::traceUntil(Milliseconds limit, const std::function<bool(const TraceReport&)>& isOver)
+{
     startTrace();
-    watchFor(time);
+    const qint64 endMs = std::min(m_server.nowMs() + limit.count(), m_workload.endMs());
+    while (m_server.nowMs() < endMs && !(m_latestTrace && !m_latestTrace->isFinal && isOver(*m_latestTrace)))
+        step();
     reportTrace(true);
     m_trace = nullptr;
     publish();

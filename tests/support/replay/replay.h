@@ -50,6 +50,8 @@ public:
     void watchFor(Milliseconds time);
     /// Continues with a trace, as the window's Diagnose button does.
     void traceFor(Milliseconds time);
+    /// The same, but it ends as soon as `isOver` accepts a live report.
+    void traceUntil(Milliseconds limit, const std::function<bool(const TraceReport&)>& isOver);
     /// The locks as `list` prints them right after its scan. Call it before anything is observed.
     [[nodiscard]] std::vector<SharedLock> list();
     /// The lock as `show` prints it; null if the key is free.

@@ -36,6 +36,7 @@ private Q_SLOTS:
     void asksOnATerminal();
     void countsAStalledQueueAsAProblem();
     void countsFailingScriptsAsAProblem();
+    void advisesNoMarkForARememberedKey();
     void foldsTheFreeLocksOfAGroup();
     void fallsBackWithoutPermission();
     void fallsBackWhereMonitorIsDisabled();
@@ -169,6 +170,24 @@ void CliTraceTest::countsFailingScriptsAsAProblem()
     for (const char* claim : { "holder", "waiter", "held for", "Contention" })
         QVERIFY2(!result.out.contains(claim), result.out.constData());
     QVERIFY2(!result.err.contains("--mark"), result.err.constData());
+}
+
+void CliTraceTest::advisesNoMarkForARememberedKey()
+{
+    TraceFixture fixture(program);
+    const QByteArray release = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
+    const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
+    TracedApplication worker(fixture.server->port());
+    const auto process = fixture.cli.start(words("trace --yes --force --duration 3s"));
+    const CliResult result = finishWhile(*process, [&] {
+        worker.run({ "SET", "wallet:7", token, "NX", "EX", "7200" });
+        worker.run({ "EVAL", release, "1", "wallet:7", token });
+    });
+    QVERIFY2(result.out.contains("wallet:7") && !result.err.contains("--mark"),
+        QByteArray(result.out + result.err).constData());
+
+    fixture.client.run({ "SET", "wallet:7", token, "EX", "7200" });
+    QVERIFY(fixture.cli.run(words("list")).out.contains("wallet:7"));
 }
 
 void CliTraceTest::foldsTheFreeLocksOfAGroup()

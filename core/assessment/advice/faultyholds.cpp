@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/faultyholds.h"
+
+#include "base/text/bytetext.h"
+#include "families/libraryhabits.h"
+#include "families/lockrole.h"
+#include "locks/evidence/holdsteps.h"
+#include "locks/evidence/keyactivity.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct FaultyHoldText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+// The problems are found again every second, and building the steps of a key takes a search through all keys.
+constexpr int mostFaultyHoldSearches = 10;
+constexpr qsizetype mostFaultyHoldKeys = 8;
+
+/// The best hold of some keys that ended in one way.
+struct FaultyHold {
+    QByteArray key {}; ///< empty if there is no such hold
+    HoldFault fault = HoldFault::None;
+    bool isWhole = false; ///< the trace saw its acquisition
+    bool canHaveSteps = true;
+};
+
+FaultyHold faultyHoldAmong(const TraceReport& trace, qint32 database, const QList<QByteArray>& keys, ShownHold shown)
+{
+    FaultyHold best;
+    for (const QByteArray& key : keys) {
+        const auto holds = trace.activity ? trace.activity->holdsOf(trace, database, key) : nullptr;
+        if (!holds)
+            continue;
+
+        const HoldExcerpt& hold = holds->faulty(shown);
+        best.canHaveSteps = best.canHaveSteps && holds->canHaveSteps;
+        if (hold.steps.isEmpty())
+            continue;
+        if (hold.steps.constFirst().outcome != StepOutcome::AlreadyHeld)
+            return { key, hold.fault, true };
+        if (best.key.isEmpty())
+            best = { key, hold.fault };
+    }
+    return best;
+}
+
+/// A problem of a group lists only some of its keys, and their holds may have expired before the trace.
+QList<QByteArray> withExpiredKeysOfGroup(const QList<QByteArray>& listed, qint32 database, const TraceReport& trace)
+{
+    QList<QByteArray> keys = listed.mid(0, mostFaultyHoldKeys);
+    const QByteArray group = groupPatternOf(listed.constFirst());
+    for (const TracedLock& lock : trace.locks) {
+        if (keys.size() < 2 * mostFaultyHoldKeys && lock.expiries > 0 && lock.database == database
+            && !keys.contains(lock.key) && groupPatternOf(lock.key) == group)
+            keys += lock.key;
+    }
+    return keys;
+}
+
+QList<QByteArray> keysToSearchForFaults(const Problem& problem, const TraceReport& trace)
+{
+    // The card describes the first of the current holds, so its steps must be of the same key.
+    if (!problem.locks.empty())
+        return { problem.locks.front()->key };
+
+    const bool isAboutGroup = problem.kind == ProblemKind::LeaseTooShort || problem.rule == Rule::NeverReleased;
+    return isAboutGroup ? withExpiredKeysOfGroup(problem.keys, problem.database, trace)
+                        : problem.keys.mid(0, mostFaultyHoldKeys);
+}
+
+/// Whether the fault has happened several times, so that it can be expected again.
+bool isRecurringFault(const Problem& problem)
+{
+    // One flush or restart removes its keys at the same time.
+    if (problem.rule == Rule::DroppedByServer)
+        return problem.endedAtMs - problem.startedAtMs >= 1000;
+    if (problem.hasEnded())
+        return false;
+
+    const bool isFoundAgain = problem.finding && problem.finding->count > problem.finding->keyTotal();
+    return problem.rule == Rule::RepeatedExpiry || problem.rule == Rule::NeverReleased
+        || problem.values.expiries.count > 1 || isFoundAgain;
+}
+
+} // namespace
+
+ShownHold faultyHoldOf(const Problem& problem)
+{
+    if (problem.rule == Rule::DroppedByServer)
+        return ShownHold::Disappeared;
+    if (problem.rule == Rule::LostLock && problem.finding)
+        return ShownHold::Lost;
+
+    const bool isExpiry = problem.kind == ProblemKind::LeaseTooShort || problem.kind == ProblemKind::Lost
+        || problem.rule == Rule::NeverReleased;
+    return isExpiry ? ShownHold::Expired : ShownHold::None;
+}
+
+void findFaultyHolds(std::vector<Problem>& problems, const TraceReport& trace)
+{
+    int searches = 0;
+    for (Problem& problem : problems) {
+        const ShownHold shown = faultyHoldOf(problem);
+        if (shown == ShownHold::None || problem.remembered || problem.keys.isEmpty())
+            continue;
+        if (++searches > mostFaultyHoldSearches)
+            break;
+
+        const FaultyHold hold = faultyHoldAmong(trace, problem.database, keysToSearchForFaults(problem, trace), shown);
+        const bool canHaveSteps = hold.canHaveSteps && !habitsOf(problem.values.family).hasSeparateFields;
+        problem.values.shownKey = hold.key;
+        problem.values.holdFault = hold.fault;
+        problem.values.awaitsHold = !trace.isFinal && !hold.isWhole && canHaveSteps
+            && problem.severity != TraceSeverity::Info && isRecurringFault(problem);
+    }
+}
+
+void findFaultyHolds(QList<GroupSummary>& groups, const TraceReport& trace)
+{
+    int searches = 0;
+    for (GroupSummary& group : groups) {
+        if (group.result != GroupResult::Unverified || group.lead.cause != LeadCause::Expiries || group.keys.isEmpty())
+            continue;
+        if (++searches > mostFaultyHoldSearches)
+            break;
+
+        const QList<QByteArray> keys = withExpiredKeysOfGroup(group.keys, group.database, trace);
+        const FaultyHold hold = faultyHoldAmong(trace, group.database, keys, ShownHold::Expired);
+        group.lead.holdFault = hold.fault;
+        if (!hold.key.isEmpty()) {
+            group.keys.removeOne(hold.key);
+            group.keys.prepend(hold.key);
+        }
+    }
+}
+
+QString holdFaultAdvice(HoldFault fault)
+{
+    if (fault == HoldFault::StoppedRenewing) {
+        return FaultyHoldText::tr("The holder stopped renewing. Look for a pause, such as a blocked event loop or "
+                                  "garbage collection, or for an error that ended the renewals. Check whether the work "
+                                  "ran twice.");
+    }
+    if (fault == HoldFault::WrongToken) {
+        return FaultyHoldText::tr("A release passed another token than the holder's, so the lock stayed until it "
+                                  "expired. Release with the token of the acquisition, and check whether threads share "
+                                  "one lock object.");
+    }
+    return {};
+}
+
+QString awaitedHoldText(const Problem& problem)
+{
+    if (!problem.values.awaitsHold)
+        return {};
+
+    const QString text = faultyHoldOf(problem) == ShownHold::Expired
+        ? FaultyHoldText::tr("The trace is waiting for a hold of %1 to expire, to show its steps.")
+        : FaultyHoldText::tr("The trace is waiting for a hold of %1 to be lost, to show its steps.");
+    const QByteArray& key = problem.keys.constFirst();
+    return text.arg(displayText(problem.keys.size() > 1 ? groupPatternOf(key) : key));
+}
+
+QString awaitedHoldText(const ProblemReport& report)
+{
+    const auto awaiting
+        = std::ranges::find_if(report.problems, [](const Problem& problem) { return problem.values.awaitsHold; });
+    return awaiting == report.problems.end() ? QString() : awaitedHoldText(*awaiting);
+}
+
+} // namespace lockscope
