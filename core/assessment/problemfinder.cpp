@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemfinder.h"
 
+#include "assessment/advice/faultyholds.h"
 #include "assessment/commoncause.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holdidentity.h"
@@ -742,6 +743,8 @@ ProblemReport ProblemFinder::diagnose(
             rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));
     addProblemFamilies(diagnosis.problems, m_account, trace, m_memory.get());
     std::ranges::sort(diagnosis.problems, isWorseProblem);
+    if (trace)
+        findFaultyHolds(diagnosis.problems, *trace);
     diagnosis.expiryStreaks = rules::expiryStreaks(m_account, trace, diagnosis.problems, now.wallMs);
     diagnosis.coverage = coverageOf(m_status);
     addTraceCoverage(diagnosis.coverage, trace);

@@ -2,6 +2,7 @@
 #include "assessment/card/lockcard.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/faultyholds.h"
 #include "assessment/advice/repeatedstep.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardevidence.h"
@@ -452,6 +453,8 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
     const QString evidence = decidingEvidence(problem, context.now);
     if (!evidence.isEmpty() && !(mayNameClients && context.disclosure == Disclosure::Nothing))
         card.evidence.prepend(sentenceEvidence(evidence, true));
+    if (context.isForWindow && problem.values.awaitsHold)
+        card.evidence += sentenceEvidence(awaitedHoldText(problem), true);
     card.evidence += context.supplied.evidence;
 
     addCardSteps(card, problem, context);
@@ -496,13 +499,18 @@ ShownHold shownHoldOf(const Problem& problem)
     if (problem.isAboutCurrentHolds())
         return ShownHold::Current;
     // The trace has not seen what only memory knows, and no hold explains a failing command.
-    return problem.remembered || problem.kind == ProblemKind::Failing ? ShownHold::None : ShownHold::Odd;
+    if (problem.remembered || problem.kind == ProblemKind::Failing)
+        return ShownHold::None;
+    const ShownHold faulty = faultyHoldOf(problem);
+    return faulty == ShownHold::None ? ShownHold::Odd : faulty;
 }
 
 ShownHold shownHoldOf(const GroupSummary& lead)
 {
     if (lead.result != GroupResult::Unverified || lead.lead.stoppedGroups > 0 || lead.lead.diagnosedMs != 0)
         return ShownHold::None;
+    if (lead.lead.cause == LeadCause::Expiries)
+        return ShownHold::Expired;
     const bool isAboutHolds = isAboutOpenHolds(lead.lead.cause) || lead.lead.cause == LeadCause::JobMissing;
     return isAboutHolds ? ShownHold::Current : ShownHold::Odd;
 }

@@ -2,6 +2,7 @@
 #include "assessment/results/leadtext.h"
 
 #include "assessment/advice/contentioncause.h"
+#include "assessment/advice/faultyholds.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
@@ -133,7 +134,9 @@ LeadText unbalancedLeadText(const Lead& lead)
                   .arg(displayText(lead.errorCode));
     return { {}, facts,
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
-        LeadWords::tr("Check whether the work outlasts the TTL. A longer diagnosis may show that.") };
+        lead.holdFault != HoldFault::None
+            ? holdFaultAdvice(lead.holdFault)
+            : LeadWords::tr("Check whether the work outlasts the TTL. A longer diagnosis may show that.") };
 }
 
 QString stalledJobFact(const Lead& lead)

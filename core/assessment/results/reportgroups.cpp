@@ -2,6 +2,7 @@
 #include "assessment/results/reportgroups.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/faultyholds.h"
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/thresholds.h"
@@ -200,6 +201,7 @@ void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const
     if (trace) {
         countTracedHolds(report, *trace);
         countRefusalsOfStalledKeys(report.groups, *trace);
+        findFaultyHolds(report.groups, *trace);
     }
 
     report.lockCount = 0;
