@@ -3905,10 +3905,6 @@
         </translation>
     </message>
     <message>
-        <source>This library always sets a TTL, so find out which client has removed it.</source>
-        <translation>此锁组件总是设置 TTL，请查明是哪个客户端移除了它。</translation>
-    </message>
-    <message>
         <source>To prevent this, give the lock a TTL with %1.</source>
         <translation>为避免此问题，请通过 %1 为锁设置 TTL。</translation>
     </message>
@@ -4568,6 +4564,26 @@
         <source>%1 could not be verified</source>
         <comment>lock groups</comment>
         <translation>%1 个无法验证</translation>
+    </message>
+    <message>
+        <source>The holder stopped renewing. Look for a pause, such as a blocked event loop or garbage collection, or for an error that ended the renewals. Check whether the work ran twice.</source>
+        <translation>持有者停止了续期。请排查事件循环阻塞、垃圾回收等停顿，或导致续期终止的错误。请检查任务是否执行了两次。</translation>
+    </message>
+    <message>
+        <source>A release passed another token than the holder&apos;s, so the lock stayed until it expired. Release with the token of the acquisition, and check whether threads share one lock object.</source>
+        <translation>释放时传入的令牌与持有者的令牌不同，因此锁一直保留到过期。请使用获取锁时的令牌进行释放，并检查多个线程是否共用同一个锁对象。</translation>
+    </message>
+    <message>
+        <source>The trace is waiting for a hold of %1 to expire, to show its steps.</source>
+        <translation>追踪正在等待 %1 的一次持有过期，以显示其步骤。</translation>
+    </message>
+    <message>
+        <source>The trace is waiting for a hold of %1 to be lost, to show its steps.</source>
+        <translation>追踪正在等待 %1 的一次持有丢失，以显示其步骤。</translation>
+    </message>
+    <message>
+        <source>This library always sets a TTL in its current versions. Look for an older version, or for a client that has removed the TTL.</source>
+        <translation>此锁组件的当前版本总会设置 TTL。请排查是否使用了旧版本，或有客户端移除了 TTL。</translation>
     </message>
 </context>
 <context>
@@ -11654,6 +11670,10 @@ To declare what is normal for some keys, add lines like these to
         <source>At %1, %2 was often free while clients slept between their attempts.</source>
         <translation>%1 时，%2 经常处于空闲状态，而客户端在两次尝试之间休眠。</translation>
     </message>
+    <message>
+        <source>The trace saw no hold from its acquisition to its release. Check that the holders release the lock.</source>
+        <translation>追踪未观察到任何一次从获取到释放的完整持有。请检查持有者是否释放了锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -16530,6 +16550,66 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>already held; %1 open connections are old enough to have acquired it</source>
         <translation>已被持有；有 %1 个现有连接建立得足够早，可能获取了该锁</translation>
+    </message>
+    <message>
+        <source>in a flush</source>
+        <translation>因数据库被清空</translation>
+    </message>
+    <message>
+        <source>the server rejects its TTL</source>
+        <translation>服务器拒绝其 TTL</translation>
+    </message>
+    <message>
+        <source>the key has another type</source>
+        <translation>键的类型不符</translation>
+    </message>
+    <message>
+        <source>its hold had ended</source>
+        <translation>其持有已结束</translation>
+    </message>
+    <message>
+        <source>right after its token was refused</source>
+        <translation>紧随其令牌被拒绝之后</translation>
+    </message>
+    <message>
+        <source>token of an earlier refused attempt</source>
+        <translation>令牌来自之前被拒绝的尝试</translation>
+    </message>
+    <message>
+        <source>reuses the token of a refused attempt</source>
+        <translation>再次使用被拒绝尝试的令牌</translation>
+    </message>
+    <message>
+        <source>no traced attempt had this token</source>
+        <translation>追踪到的尝试均未使用此令牌</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>next holder</source>
+        <translation>下一个持有者</translation>
+    </message>
+    <message>
+        <source>waited, refused once</source>
+        <translation>等待，被拒绝 1 次</translation>
+    </message>
+    <message>
+        <source>waited, refused %1 times</source>
+        <translation>等待，被拒绝 %1 次</translation>
+    </message>
+    <message>
+        <source>The holder never renewed during this hold.</source>
+        <translation>持有者在本次持有期间从未续期。</translation>
+    </message>
+    <message>
+        <source>The holder stopped renewing after %1.</source>
+        <translation>持有者在 %1 之后停止了续期。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s value does not identify its holder.</source>
+        <translation>锁的值无法标识其持有者。</translation>
     </message>
 </context>
 <context>
@@ -29645,6 +29725,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the MONITOR output contains script calls, but not the commands that the scripts ran, and the server&apos;s error counts rose (%1). Those scripts may fail before their first command, or an ACL may deny that command. Check ACL LOG and the application&apos;s log</source>
         <translation>MONITOR 输出包含脚本调用，但不包含脚本执行的命令，同时服务器的错误计数上升（%1）。这些脚本可能在执行第一条命令之前就已失败，也可能是 ACL 拒绝了该命令。请检查 ACL LOG 和应用日志</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. Before that, the holder&apos;s host had tried to release the lock with another token.</source>
+        <translation>%1 在其他客户端等待期间反复过期（TTL：%2）。过期之前，持有者所在主机曾尝试用另一个令牌释放该锁。</translation>
+    </message>
+    <message>
+        <source>%1 acquired %2 without a TTL. The server rejects the second command, because its TTL is not an integer, so the lock never expires.</source>
+        <translation>%1 获取 %2 时未设置 TTL。第二条命令的 TTL 不是整数，被服务器拒绝，因此该锁永不过期。</translation>
+    </message>
+    <message>
+        <source>Send the TTL as an integer.</source>
+        <translation>请以整数形式发送 TTL。</translation>
     </message>
 </context>
 <context>
