@@ -8,7 +8,6 @@
 #include "common/widgets/messagestrip.h"
 #include "locks/status/coverage.h"
 #include "operations/release/acttext.h"
-#include "operations/release/releasecandidate.h"
 #include "operations/releasetext.h"
 
 #include <QLabel>

@@ -213,7 +213,7 @@ Task<KeyLateWrites::Takeover> KeyLateWrites::awaitTakeover(ProgramRun& successor
     }
 }
 
-// The holder waits for the reply to its write. If its port or a file lock can keep the successor from the lock, it is
+// The holder waits for the reply to its write. If its port or a file lock keeps the successor from the lock, it is
 // killed, and only the connection of that write remains.
 Task<bool> KeyLateWrites::sparesLiveHolder(qsizetype write)
 {
@@ -227,9 +227,7 @@ Task<bool> KeyLateWrites::sparesLiveHolder(qsizetype write)
     if (!isDelayed || held.keys.isEmpty())
         co_return false;
 
-    Takeover takeover = Takeover::Missed;
-    if (m_context.config.trigger.isEmpty())
-        takeover = co_await offerAged(held.keys.constFirst());
+    Takeover takeover = co_await offerAged(held.keys.constFirst());
     holder.kill();
     if (takeover == Takeover::Missed)
         takeover = co_await offerAged(held.keys.constFirst());

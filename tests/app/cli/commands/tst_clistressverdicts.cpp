@@ -343,8 +343,11 @@ void CliStressVerdictsTest::addSignsOfLife()
         ((end < now)) && [[ $clients != *"name=$holder "* ]])sh";
 
     row("a connected holder keeps its lock", work, namesConnection, isLateAndGone, "0");
-    row("a connected service keeps its lock", "--work=done --trigger=true", namesConnection, isLateAndGone, "0");
+    row("a connected holder that runs alone keeps its lock", work,
+        "kill -0 $(<$RUNS.pid) && exit; echo $$ >$RUNS.pid; r CLIENT SETNAME $token", isLateAndGone, "0");
     row("a holder with a live PID file keeps its lock", work, "echo $$ >$RUNS.$token",
+        "((end < now)) && ! kill -0 $(<$RUNS.$holder)", "0");
+    row("a service with a live PID file keeps its lock", "--work=done --trigger=true", "echo $$ >$RUNS.$token",
         "((end < now)) && ! kill -0 $(<$RUNS.$holder)", "0");
     row("a heartbeat expires during a pause", work, "r SET alive:$token 1 EX 30",
         "r EXISTS alive:$holder; ((end < now)) && [[ $reply == :0 ]]", "4 late_release");
