@@ -190,7 +190,7 @@ SteadyTime ProgramPace::endWithoutTrigger() const
 {
     if (!m_connectedAt)
         return m_start + m_plan.connection;
-    const SteadyTime limit = std::max(*m_connectedAt + m_plan.runLimit, endOfAttempt());
+    const SteadyTime limit = std::max(*m_connectedAt + m_plan.runLimit + m_delay, endOfAttempt());
 
     // A daemon, or a script that leaves its connection open, has shown all that the first run needs.
     const bool isOpenEnded = !m_plan.duration && !m_plan.releasedKeys;

@@ -47,6 +47,8 @@ public:
     void noteShortenedTtl(const ProgramKey& key, SteadyTime now);
     void noteProgramOutput(SteadyTime now) { m_printedAt = now; }
     void noteWork(SteadyTime now);
+    /// The lab has kept the program waiting for this long, which does not count towards the run's limit.
+    void noteDelay(SteadyTime::duration delay) { m_delay += delay; }
     void noteTriggerStart(SteadyTime now);
     void noteTriggerEnd(TriggerEnd end, SteadyTime now);
 
@@ -82,6 +84,7 @@ private:
     SteadyTime m_printedAt {};
     SteadyTime m_lastMatchAt {};
     std::optional<SteadyTime> m_connectedAt;
+    SteadyTime::duration m_delay {};
     std::optional<SteadyTime> m_attemptedAt;
     std::optional<SteadyTime> m_retriedAt;
     QHash<ProgramKey, Hold> m_holds; ///< the first of each key

@@ -131,10 +131,13 @@ void ProgramRun::recordLine(ProgramLine line)
     m_trace.lines.append(std::move(line));
 }
 
+// On a busy machine with many sockets, this can take seconds.
 void ProgramRun::observeConnections()
 {
+    const SteadyTime start = steadyNow();
     if (m_process)
         m_context.otherServers.observe(m_process->processes(), m_port);
+    m_pace.noteDelay(steadyNow() - start);
 }
 
 void ProgramRun::readOutput()

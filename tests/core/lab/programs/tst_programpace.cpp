@@ -18,6 +18,7 @@ private Q_SLOTS:
     void aSlowStartIsAwaitedAndRemembered();
     void aRunEndsASecondAfterItsRelease();
     void theDurationBeginsWithTheWork();
+    void theLabsOwnDelayExtendsTheRun();
     void aWorkerGetsTimeToFetchItsJob();
     void aWaiterGetsTimeToGiveUp();
     void aRefusedRunOutlastsAShortDuration();
@@ -147,6 +148,19 @@ void ProgramPaceTest::theDurationBeginsWithTheWork()
     pace.noteAcquisition(key(), at(30s));
     pace.noteWork(at(50s));
     QCOMPARE(pace.deadline(), at(52s));
+}
+
+void ProgramPaceTest::theLabsOwnDelayExtendsTheRun()
+{
+    ProgramPlan plan;
+    plan.duration = 3s;
+    plan.runLimit = 3s;
+    ProgramPace pace(plan, at(0s));
+    pace.noteCommand(step(1s), true);
+    QVERIFY(pace.deadline() == at(4s));
+
+    pace.noteDelay(2s);
+    QVERIFY(pace.deadline() == at(6s));
 }
 
 void ProgramPaceTest::aWorkerGetsTimeToFetchItsJob()
