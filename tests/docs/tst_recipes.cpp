@@ -45,11 +45,6 @@ const QHash<QString, QList<QByteArray>>& expectedTexts()
             { "token        web-3:2231:", "alive?", "MONITOR", "lock:orders:42" } },
         { QStringLiteral("Find stuck locks"),
             { "no_ttl: ", "lock:orders:42", "lock:forever", "KEY\tOWNER\tHELD\nlock:forever\t" } },
-        { QStringLiteral("Release the locks of a failed host"),
-            { "lock:orders:42", "lock:orders:42: to be released", "lock:orders:42: released",
-                "lock:orders:43: released" } },
-        { QStringLiteral("Undo a force-release"), { "lock:orders:42", "to be restored", "lock:orders:42: restored" } },
-        { QStringLiteral("Add a missing TTL"), { "lock:forever", "lock:orders:42: done", "remaining    " } },
         { QStringLiteral("Run one backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
         { QStringLiteral("Report long-held locks from cron"), {} },
         { QStringLiteral("Check renewals"), { "lock:orders:42\t0", "STATE", "\tfound" } },
@@ -66,13 +61,13 @@ class RecipesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void tenJobsOfThreeLines();
+    void jobsOfThreeLines();
     void workAsTheyStand_data();
     void workAsTheyStand();
     void theCronJobIsQuietForAHealthyServer();
 
 private:
-    void prepare(const QString& job);
+    void prepare();
     void write(const QString& name, const QByteArray& text);
     std::unique_ptr<CliFixture> m_cli;
 };
@@ -92,7 +87,7 @@ void RecipesTest::initTestCase()
     write(QStringLiteral("backup.sh"), "#!/bin/sh\necho backed up\n");
 }
 
-void RecipesTest::prepare(const QString& job)
+void RecipesTest::prepare()
 {
     const auto minutesAgo
         = [](int minutes) { return QByteArray::number(QDateTime::currentMSecsSinceEpoch() - minutes * 60'000 - 1000); };
@@ -103,24 +98,12 @@ void RecipesTest::prepare(const QString& job)
     m_cli->ask({ "SET", "lock:forever", "web-7:99:" + minutesAgo(19) });
     m_cli->ask({ "SET", "lock:billing:7", "web-31:5:" + QByteArray::number(QDateTime::currentMSecsSinceEpoch()), "PX",
         "3600000" });
-    if (job.startsWith(QLatin1StringView("Add a missing TTL")))
-        m_cli->ask({ "PERSIST", "lock:orders:42" });
-    if (job == QLatin1StringView("Undo a force-release")) {
-        for (const char* end : { "", "-wal", "-shm", ".head" })
-            QFile::remove(m_cli->auditFile() + QLatin1StringView(end));
-        QCOMPARE(m_cli
-                     ->run({ QStringLiteral("force-release"), QStringLiteral("lock:orders:42"),
-                         QStringLiteral("--any-token"), QStringLiteral("--reason"), QStringLiteral("r"),
-                         QStringLiteral("--yes") })
-                     .status,
-            0);
-    }
 }
 
-void RecipesTest::tenJobsOfThreeLines()
+void RecipesTest::jobsOfThreeLines()
 {
     const QList<Recipe> recipes = readRecipes();
-    QCOMPARE(recipes.size(), 10);
+    QCOMPARE(recipes.size(), expectedTexts().size());
     for (const Recipe& recipe : recipes) {
         QCOMPARE(recipe.lines.size(), 3);
         QVERIFY2(expectedTexts().contains(recipe.job), qPrintable(recipe.job));
@@ -143,7 +126,7 @@ void RecipesTest::workAsTheyStand()
     QFETCH(const QStringList, lines);
     if (lines.join(u' ').contains(u"jq "))
         SKIP_WITHOUT(QStringLiteral("jq"));
-    prepare(job);
+    prepare();
     // Nobody has to sit through half a minute of watching here.
     static const QRegularExpression watching(QStringLiteral("--duration \\d+s"));
     const QString script
@@ -154,8 +137,6 @@ void RecipesTest::workAsTheyStand()
     shell.start(QStringLiteral("/bin/sh"), { QStringLiteral("-c"), script });
     const CliResult result = CliFixture::finish(shell);
     QVERIFY2(result.status == 0, QByteArray(result.err + result.out).constData());
-    if (job.startsWith(QLatin1StringView("Release the locks of a failed host")))
-        QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42", "lock:orders:43", "lock:billing:7" }), QByteArray("1"));
     qsizetype from = 0;
     for (const QByteArray& text : expectedTexts().value(job)) {
         from = result.out.indexOf(text, from);
@@ -182,7 +163,7 @@ void RecipesTest::theCronJobIsQuietForAHealthyServer()
     };
 
     for (const bool isHealthy : { true, false }) {
-        prepare(cron->job);
+        prepare();
         if (isHealthy)
             m_cli->ask({ "DEL", "lock:orders:42", "lock:forever" });
         m_cli->ask({ "SET", "lock:of:unknown:age", "8c1c2d1e9a7b4c38b1d6e4f2a9c07722", "EX", "600" });

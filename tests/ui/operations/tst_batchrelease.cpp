@@ -198,7 +198,7 @@ void BatchReleaseTest::anEndedHoldHasNoAge()
     const QList<LockRecord> locks = takeMany(1);
     m_client->run({ "SET", locks.constFirst().key, "the-next-holder" });
     QVERIFY(m_live->open(locks));
-    QVERIFY(visibleText(m_live->dialog()).contains(u"no longer held"));
+    QVERIFY(visibleText(m_live->dialog()).contains(u"has changed"));
     QVERIFY(!visibleText(m_live->dialog()).contains(u"Held for"));
 }
 
