@@ -6,6 +6,7 @@
 #include "assessment/rules/periodrules.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
@@ -57,6 +58,10 @@ QString phraseOfValues(const Problem& problem)
     }
     if (problem.rule == Rule::RefusingKey && problem.verdict.holdsData)
         return dataCollisionPhrase();
+    if (problem.kind == ProblemKind::LeaseTooShort && values.holdFault == HoldFault::WrongToken) {
+        return isPast ? ProblemText::tr("the lock expired after a release with a wrong token")
+                      : ProblemText::tr("the lock expires after a release with a wrong token");
+    }
     if (values.longestHoldMs > 0) {
         return isPast ? ProblemText::tr("clients waited far longer than the lock was held")
                       : ProblemText::tr("clients wait far longer than the lock is held");
@@ -124,7 +129,7 @@ QString freeLockEvidence(const PeriodValues& values)
 {
     if (values.longestHoldMs > 0)
         return ProblemText::tr("A client waited for at least %1, but no hold lasted longer than %2.")
-            .arg(longestWaitText(values), durationText(Milliseconds(values.longestHoldMs)));
+            .arg(longestWaitText(values), measuredLengthText(values.longestHoldMs));
     if (values.isSemaphoreMissing)
         return ProblemText::tr(
             "The channel of this semaphore has waiters, but its key does not exist in this database.");

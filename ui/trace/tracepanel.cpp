@@ -20,6 +20,7 @@
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
+#include "deployment/evidencekeeper.h"
 #include "locks/lockrecord.h"
 #include "problemlines/overruledfinding.h"
 #include "reports/tracehtml.h"
@@ -407,7 +408,8 @@ void TracePanel::showOffer()
     m_offeredKeys->clear();
     for (qsizetype i = 0; report && report->isFinal && i < report->locks.size(); ++i) {
         const TracedLock& lock = report->locks[i];
-        const bool isOffered = !lock.isRecognised && lock.hasActivity() && !m_marked.contains(lock.id);
+        const bool isListed = lock.isRecognised || isUsedAsLockInTrace(lock);
+        const bool isOffered = !isListed && lock.hasActivity() && !m_marked.contains(lock.id);
         if (isOffered && m_offeredKeys->count() < mostOfferedTraceKeys)
             m_offeredKeys->addItem(displayText(lock.key, longestTracePanelKey), int(i));
     }

@@ -10,6 +10,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
@@ -22,13 +23,17 @@ struct FaultyHoldText {
 // The problems are found again every second, and building the steps of a key takes a search through all keys.
 constexpr int mostFaultyHoldSearches = 10;
 constexpr qsizetype mostFaultyHoldKeys = 8;
+constexpr size_t mostFaultyHoldCandidates = 200;
 
 /// The best hold of some keys that ended in one way.
 struct FaultyHold {
     QByteArray key {}; ///< empty if there is no such hold
     HoldFault fault = HoldFault::None;
+    bool hasMistake = false; ///< it has the command that a finding rests on, such as the former holder's return
     bool isWhole = false; ///< the trace saw its acquisition
     bool canHaveSteps = true;
+
+    [[nodiscard]] std::tuple<bool, bool, bool> rank() const { return { !key.isEmpty(), hasMistake, isWhole }; }
 };
 
 FaultyHold faultyHoldAmong(const TraceReport& trace, qint32 database, const QList<QByteArray>& keys, ShownHold shown)
@@ -43,36 +48,61 @@ FaultyHold faultyHoldAmong(const TraceReport& trace, qint32 database, const QLis
         best.canHaveSteps = best.canHaveSteps && holds->canHaveSteps;
         if (hold.steps.isEmpty())
             continue;
-        if (hold.steps.constFirst().outcome != StepOutcome::AlreadyHeld)
-            return { key, hold.fault, true };
-        if (best.key.isEmpty())
-            best = { key, hold.fault };
+
+        const FaultyHold found { key, hold.fault, std::ranges::any_of(hold.steps, &HoldStep::isMistake),
+            hold.steps.constFirst().outcome != StepOutcome::AlreadyHeld, best.canHaveSteps };
+        if (found.rank() > best.rank())
+            best = found;
+        if (best.hasMistake && best.isWhole)
+            break;
     }
     return best;
 }
 
-/// A problem of a group lists only some of its keys, and their holds may have expired before the trace.
-QList<QByteArray> withExpiredKeysOfGroup(const QList<QByteArray>& listed, qint32 database, const TraceReport& trace)
+/// A problem of a group lists only some of its keys, and their holds may have begun or ended before the trace.
+QList<QByteArray> withFaultyKeysOfGroup(
+    const QList<QByteArray>& listed, qint32 database, const TraceReport& trace, ShownHold shown)
 {
     QList<QByteArray> keys = listed.mid(0, mostFaultyHoldKeys);
     const QByteArray group = groupPatternOf(listed.constFirst());
+    std::vector<std::tuple<bool, bool, QByteArray>> candidates; // the smallest is the most promising
     for (const TracedLock& lock : trace.locks) {
-        if (keys.size() < 2 * mostFaultyHoldKeys && lock.expiries > 0 && lock.database == database
+        const qint64 held = lock.state == TracedLock::State::Held ? 1 : 0;
+        const bool mayBeFaulty
+            = shown == ShownHold::Expired ? lock.expiries > 0 : lock.acquisitions > lock.releases + held;
+        if (candidates.size() < mostFaultyHoldCandidates && mayBeFaulty && lock.database == database
             && !keys.contains(lock.key) && groupPatternOf(lock.key) == group)
-            keys += lock.key;
+            candidates.emplace_back(lock.acquisitions == 0, !listed.contains(lock.key), lock.key);
     }
-    return keys;
+
+    std::ranges::sort(candidates);
+    for (const auto& candidate : candidates)
+        keys += std::get<QByteArray>(candidate);
+    return keys.mid(0, 2 * mostFaultyHoldKeys);
 }
 
-QList<QByteArray> keysToSearchForFaults(const Problem& problem, const TraceReport& trace)
+QList<QByteArray> keysToSearchForFaults(const Problem& problem, const TraceReport& trace, ShownHold shown)
 {
     // The card describes the first of the current holds, so its steps must be of the same key.
-    if (!problem.locks.empty())
+    if (problem.isAboutCurrentHolds() && !problem.locks.empty())
         return { problem.locks.front()->key };
 
-    const bool isAboutGroup = problem.kind == ProblemKind::LeaseTooShort || problem.rule == Rule::NeverReleased;
-    return isAboutGroup ? withExpiredKeysOfGroup(problem.keys, problem.database, trace)
-                        : problem.keys.mid(0, mostFaultyHoldKeys);
+    // The evidence of a finding names its first key.
+    const QList<QByteArray>& keys
+        = problem.finding && !problem.finding->keys.isEmpty() ? problem.finding->keys : problem.keys;
+    const bool isAboutOneLeader = problem.kind == ProblemKind::Lost && shown == ShownHold::Expired;
+    return isAboutOneLeader ? keys.mid(0, mostFaultyHoldKeys)
+                            : withFaultyKeysOfGroup(keys, problem.database, trace, shown);
+}
+
+/// Work that has outlasted its TTL once can do so in any later hold, so it is enough that the lock is still in use.
+bool canOverrunAgain(const Problem& problem, const TraceReport& trace)
+{
+    const QByteArray pattern = groupPatternOf(problem.keys.constFirst());
+    return problem.rule == Rule::WorkOutlastsTtl && !problem.hasEnded()
+        && std::ranges::any_of(trace.groups, [&](const TracedGroup& group) {
+               return group.acquisitions > 0 && group.database == problem.database && group.pattern == pattern;
+           });
 }
 
 /// Whether the fault has happened several times, so that it can be expected again.
@@ -108,17 +138,21 @@ void findFaultyHolds(std::vector<Problem>& problems, const TraceReport& trace)
     int searches = 0;
     for (Problem& problem : problems) {
         const ShownHold shown = faultyHoldOf(problem);
-        if (shown == ShownHold::None || problem.remembered || problem.keys.isEmpty())
+        if (problem.remembered || problem.keys.isEmpty())
             continue;
-        if (++searches > mostFaultyHoldSearches)
-            break;
+        if (shown == ShownHold::None && problem.finding)
+            problem.values.shownKey = problem.finding->keys.value(0);
+        if (shown == ShownHold::None || ++searches > mostFaultyHoldSearches)
+            continue;
 
-        const FaultyHold hold = faultyHoldAmong(trace, problem.database, keysToSearchForFaults(problem, trace), shown);
+        const FaultyHold hold
+            = faultyHoldAmong(trace, problem.database, keysToSearchForFaults(problem, trace, shown), shown);
+        const bool mayRecur = isRecurringFault(problem) || (!hold.key.isEmpty() && canOverrunAgain(problem, trace));
         const bool canHaveSteps = hold.canHaveSteps && !habitsOf(problem.values.family).hasSeparateFields;
         problem.values.shownKey = hold.key;
         problem.values.holdFault = hold.fault;
-        problem.values.awaitsHold = !trace.isFinal && !hold.isWhole && canHaveSteps
-            && problem.severity != TraceSeverity::Info && isRecurringFault(problem);
+        problem.values.awaitsHold
+            = !trace.isFinal && !hold.isWhole && canHaveSteps && problem.severity != TraceSeverity::Info && mayRecur;
     }
 }
 
@@ -131,7 +165,7 @@ void findFaultyHolds(QList<GroupSummary>& groups, const TraceReport& trace)
         if (++searches > mostFaultyHoldSearches)
             break;
 
-        const QList<QByteArray> keys = withExpiredKeysOfGroup(group.keys, group.database, trace);
+        const QList<QByteArray> keys = withFaultyKeysOfGroup(group.keys, group.database, trace, ShownHold::Expired);
         const FaultyHold hold = faultyHoldAmong(trace, group.database, keys, ShownHold::Expired);
         group.lead.holdFault = hold.fault;
         if (!hold.key.isEmpty()) {
@@ -164,8 +198,7 @@ QString awaitedHoldText(const Problem& problem)
     const QString text = faultyHoldOf(problem) == ShownHold::Expired
         ? FaultyHoldText::tr("The trace is waiting for a hold of %1 to expire, to show its steps.")
         : FaultyHoldText::tr("The trace is waiting for a hold of %1 to be lost, to show its steps.");
-    const QByteArray& key = problem.keys.constFirst();
-    return text.arg(displayText(problem.keys.size() > 1 ? groupPatternOf(key) : key));
+    return text.arg(displayText(groupPatternOf(problem.keys.constFirst())));
 }
 
 QString awaitedHoldText(const ProblemReport& report)

@@ -10,7 +10,8 @@ namespace lockscope {
 
 /// How the hold must have ended that is shown for this problem; None if the problem is about no expiry or loss.
 [[nodiscard]] ShownHold faultyHoldOf(const Problem& problem);
-/// Sets PeriodValues::shownKey, `holdFault` and `awaitsHold`. `problems` begins with the worst.
+/// Sets PeriodValues::shownKey, `holdFault` and `awaitsHold`. For a finding about no expiry or loss,
+/// `shownKey` is the key that its evidence names. `problems` begins with the worst.
 void findFaultyHolds(std::vector<Problem>& problems, const TraceReport& trace);
 /// For the leads about expiries, sets Lead::holdFault, and moves a key with an expired hold to the front.
 void findFaultyHolds(QList<GroupSummary>& groups, const TraceReport& trace);

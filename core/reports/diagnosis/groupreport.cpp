@@ -64,10 +64,11 @@ QStringList groupCells(const GroupSummary& group)
     if (group.database != 0)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
     const QString bound = group.areCountsMinimums && group.acquisitions >= 0 ? QStringLiteral("\u2265 ") : QString();
+    const bool isWaitUnknown = group.waitTotalMs < 0 || group.waitBound == WaitBound::AtLeast;
     return { name, groupRoleCell(group), count(group.held), bound + count(group.acquisitions),
         groupSpanCell(group.holdP50Ms), longestHoldCell(group), count(group.refusals),
         group.waitTotalMs > 0 ? waitFigureText(WaitFigure::Time, double(group.waitTotalMs), group.waitBound)
-                              : count(group.waitTotalMs) };
+                              : count(isWaitUnknown ? -1 : 0) };
 }
 
 } // namespace

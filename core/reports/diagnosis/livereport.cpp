@@ -82,14 +82,14 @@ void joinLiveProblem(Problem& shown, const Problem& more)
 
 void addLiveProblem(LiveEntries& entries, const Problem& problem)
 {
-    const LockPlace place = factPlaceOf(problem).value_or(LockPlace());
+    const SharedLock hold = problem.hasEnded() || problem.locks.empty() ? SharedLock() : problem.locks.front();
+    const LockPlace place = hold ? LockPlace(hold->database, hold->key) : factPlaceOf(problem).value_or(LockPlace());
     LiveEntry* known = entries.find(liveGroupOf(place.first, place.second));
     if (known && known->problem)
         joinLiveProblem(*known->problem, problem);
     if (known)
         return;
 
-    const SharedLock hold = problem.hasEnded() || problem.locks.empty() ? SharedLock() : problem.locks.front();
     entries.add({ .first = { place.first, place.second, hold }, .problem = problem }, problem.keys);
 }
 

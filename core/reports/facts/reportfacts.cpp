@@ -32,7 +32,8 @@ QList<FactSubject> leadingFactSubjects(const ProblemReport& report, const QList<
             const std::optional<LockPlace> place = factPlaceOf(problem);
             if (!place || areWarnings != (problem.severity != TraceSeverity::Info))
                 continue;
-            const bool hasHold = !problem.hasEnded() && !problem.locks.empty();
+            const bool hasHold
+                = !problem.hasEnded() && !problem.locks.empty() && problem.locks.front()->key == place->second;
             addFactSubject(subjects, { place->first, place->second, hasHold ? problem.locks.front() : SharedLock() },
                 mostFactSheets - std::min(leads.size(), mostShownLeads));
         }
@@ -90,10 +91,10 @@ void addCurrentHolds(QList<FactSubject>& subjects, const LockMirror& locks)
 
 std::optional<LockPlace> factPlaceOf(const Problem& problem)
 {
+    if (!problem.values.shownKey.isEmpty() && (problem.locks.empty() || !problem.isAboutCurrentHolds()))
+        return LockPlace(problem.database, problem.values.shownKey);
     if (!problem.locks.empty())
         return LockPlace(problem.locks.front()->database, problem.locks.front()->key);
-    if (!problem.values.shownKey.isEmpty())
-        return LockPlace(problem.database, problem.values.shownKey);
     return problem.keys.isEmpty() ? std::nullopt : std::optional(LockPlace(problem.database, problem.keys.first()));
 }
 

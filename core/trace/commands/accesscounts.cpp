@@ -102,6 +102,22 @@ void AccessCounts::refuseOpenAttempts(qint64 heldSinceUs)
     abandonOpenAttempts();
 }
 
+void AccessCounts::correctToRefusal(qint64 atUs, const CountedAccess& retry)
+{
+    // A pool can send the retry on another connection.
+    CountedAccess* best = nullptr;
+    for (CountedAccess& row : m_rows) {
+        const bool fits
+            = row.outcomes[size_t(CommandOutcome::NoEffect)] > 0 && row.firstUs <= atUs && atUs <= row.lastUs;
+        if (fits && (!best || row.address == retry.address))
+            best = &row;
+    }
+    if (best) {
+        --best->outcomes[size_t(CommandOutcome::NoEffect)];
+        ++best->outcomes[size_t(CommandOutcome::Refused)];
+    }
+}
+
 void AccessCounts::abandonOpenAttempts()
 {
     if (std::exchange(m_firstOpenUs, 0) == 0)

@@ -96,6 +96,24 @@ void CommandLog::append(LoggedCommand command)
         dropOne();
 }
 
+void CommandLog::correctToRefusal(qint64 atUs, LoggedCommand& retry)
+{
+    const auto entry = std::ranges::find_if(m_entries.rbegin(), m_entries.rend(), [atUs](const LoggedCommand& known) {
+        return known.outcome == CommandOutcome::NoEffect && known.atUs <= atUs && atUs <= known.untilUs;
+    });
+    if (entry == m_entries.rend())
+        return;
+
+    if (entry->count > 1) {
+        --entry->count;
+        ++retry.count;
+    } else {
+        entry->outcome = CommandOutcome::Refused;
+        entry->signature.shape = retry.signature.shape;
+        entry->isTurn = entry->isNotable = entry->isAnomaly = false;
+    }
+}
+
 void CommandLog::keepContext()
 {
     const auto isKeptOccurrence = [shape = m_entries.back().signature.shape](const LoggedCommand& entry) {

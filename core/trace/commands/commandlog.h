@@ -34,6 +34,9 @@ public:
     [[nodiscard]] bool repeat(const LoggedCommand& command);
     /// For a command that repeat() has rejected.
     void append(LoggedCommand command);
+    /// The command at `atUs` seemed to have no effect, but `retry`, which is not logged yet, shows that it was refused.
+    /// If it shares its entry with other commands, `retry` counts it instead.
+    void correctToRefusal(qint64 atUs, LoggedCommand& retry);
 
     [[nodiscard]] const std::vector<LoggedCommand>& entries() const { return m_entries; } ///< oldest first
     [[nodiscard]] size_t approximateBytes() const;

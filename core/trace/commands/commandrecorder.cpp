@@ -230,7 +230,11 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     m_text.read(target.key, lines, verdict);
     LoggedCommand command = loggedCommandOf(lines.front(), verdict, m_text.signature());
     command.address = m_peer->address;
-    addTo(commands.log, command);
+    const qint64 provenRefusalUs = verdict.outcome == CommandOutcome::Refused ? verdict.step.provenRefusalUs : 0;
+    LoggedCommand logged = command;
+    if (provenRefusalUs != 0)
+        commands.log.correctToRefusal(provenRefusalUs, logged);
+    addTo(commands.log, logged);
     if (slot.isNamed && m_scope.key && (m_scope.databases.isEmpty() || m_scope.databases.contains(target.database))) {
         if (!m_slice.entries().empty() && nowUs - m_slice.entries().front().atUs >= traceSecond)
             closeSlice();
@@ -252,6 +256,8 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     CountedAccess access { m_peer->address, interned(m_name), nowUs, nowUs };
     access.outcomes[size_t(verdict.outcome)] = 1;
     access.openAttempts = verdict.isOpenAttempt ? 1 : 0;
+    if (provenRefusalUs != 0)
+        commands.accesses.correctToRefusal(provenRefusalUs, access);
     commands.accesses.add(std::move(access), slot.isNamed ? mostAccessRowsOfNamedKey : mostAccessRows);
     if (verdict.grantedUs > 0) {
         commands.leaseUs = verdict.grantedUs;

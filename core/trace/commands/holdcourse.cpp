@@ -260,6 +260,11 @@ void HoldCourse::shorten(size_t most)
     std::ranges::stable_sort(m_steps, {}, &CourseStep::atUs);
 }
 
-int HoldCourse::oddity() const { return (m_hasMistake ? 4 : 0) + (m_hasHolderReturned ? 2 : 0) + (isLost() ? 1 : 0); }
+int HoldCourse::oddity() const
+{
+    // A failed release becomes a finding only later, if the hold continues, so its step is not marked as a mistake.
+    const bool hasFailedRelease = m_hasWrongRelease && m_ending != StepOutcome::Released;
+    return (m_hasMistake ? 4 : 0) + (m_hasHolderReturned || hasFailedRelease ? 2 : 0) + (isLost() ? 1 : 0);
+}
 
 } // namespace lockscope

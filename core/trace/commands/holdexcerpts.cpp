@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <span>
+#include <tuple>
 
 namespace lockscope {
 
@@ -29,6 +30,25 @@ bool mayBeLockscopesStep(const CourseStep& step, const NodeActivity& node)
     return step.outcome == StepOutcome::Read && !step.isMistake
         && ((node.ownAddresses.contains(step.address) && !step.hasOtherClients)
             || (node.mayIncludeLockscope && step.address.startsWith("unix:")));
+}
+
+/// A former holder can run several scripts with its token, whose rows would all read the same.
+void joinLateSteps(QList<HoldStep>& steps)
+{
+    const auto traits = [](const HoldStep& step) {
+        return std::tie(step.client.address, step.command, step.token, step.outcome, step.detail, step.isCertain,
+            step.hasOtherClients, step.hasSeveralTokens, step.isOfSuccessor);
+    };
+    for (qsizetype i = steps.size() - 1; i > 0; --i) {
+        if (steps.at(i).detail != StepDetail::FormerToken || traits(steps.at(i)) != traits(steps.at(i - 1)))
+            continue;
+
+        const HoldStep later = steps.takeAt(i);
+        HoldStep& step = steps[i - 1];
+        step.count += later.count;
+        step.untilMs = std::max(step.untilMs, later.untilMs);
+        step.isMistake = step.isMistake || later.isMistake;
+    }
 }
 
 /// `isCurrent`: the course has received all commands up to now.
@@ -78,6 +98,7 @@ HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources, bo
             .isOfSuccessor = step.isOfSuccessor,
             .detail = step.detail });
     }
+    joinLateSteps(excerpt.steps);
     return excerpt;
 }
 

@@ -223,7 +223,7 @@ bool HoldRecorder::isOdder(const HoldCourse& one, const HoldCourse& other) const
     const auto rank = [this](const HoldCourse& course) {
         const auto habit = std::ranges::find(m_habits, course.pattern(), &HoldHabit::pattern);
         const qint64 alike = habit == m_habits.end() ? 0 : habit->count;
-        return std::tuple(course.oddity(), course.fault() != HoldFault::None, course.beginning(), -alike,
+        return std::tuple(course.oddity(), course.beginning(), course.fault() != HoldFault::None, -alike,
             course.isLost() ? 0 : course.lengthUs());
     };
     return one.beginning() != HoldCourse::Beginning::None && (other.steps().empty() || rank(one) > rank(other));

@@ -69,6 +69,8 @@ StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& ve
             && (effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
         .isMistake = verdict.mistake != 0 };
     step.detail = stepDetailOf(effect, change, step.outcome);
+    if (!key.trace.holds().empty() && key.trace.holds().front().failedReleaseUs == effect.timeUs)
+        step.token.isWrongRelease = true;
 
     if (step.outcome == Acquired)
         step.ttlUs = effect.leaseUs();

@@ -184,7 +184,16 @@ void HoldProofTest::aCommandHasOneOutcome()
     QCOMPARE(stepCount(hold, StepOutcome::NoEffect), 0);
 
     const QList<KeyCommand> log = keyActivityOf(report, 0, storyKey).value_or(KeyActivity()).commands;
-    QVERIFY(std::ranges::count(log, CommandOutcome::Refused, &KeyCommand::outcome) > 0);
+    const auto refusal = std::ranges::find(log, CommandOutcome::Refused, &KeyCommand::outcome);
+    QVERIFY(refusal != log.end());
+    QCOMPARE(refusal->count, 5);
+    QCOMPARE(std::ranges::count(log, CommandOutcome::NoEffect, &KeyCommand::outcome), 0);
+
+    qint64 refusedAccesses = 0;
+    for (const KeyActivity activity = keyActivityOf(report, 0, storyKey).value_or(KeyActivity());
+         const KeyAccess& access : activity.accesses)
+        refusedAccesses += access.outcomes[size_t(CommandOutcome::Refused)];
+    QCOMPARE(refusedAccesses, 5);
 }
 
 void HoldProofTest::aFlushedLockHasNotExpired()

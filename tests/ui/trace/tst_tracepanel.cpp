@@ -197,6 +197,7 @@ private Q_SLOTS:
     void hidesResultsInPresentationModeAndHistory();
     void followsTheCommandsOfALock();
     void namesSavesAndOffersKeys();
+    void offersNoMarkForARememberedKey();
     void drawsTheSandboxDeadlock();
     void theDemoHasASlowWorker();
     void showsDatabasesAndBounds();
@@ -656,6 +657,32 @@ void TracePanelTest::namesSavesAndOffersKeys()
     buttonIn(ui.page(), QStringLiteral("Mark as lock"))->click();
     QVERIFY(!offered->isVisible() && ui.select("cache:report"));
     QTRY_VERIFY_WITH_TIMEOUT(ui.cell("cache:report", LockColumn::Owner).contains(u"billing-7d9f"), tracePatience);
+}
+
+void TracePanelTest::offersNoMarkForARememberedKey()
+{
+    TracedWindow ui;
+    ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
+    QVERIFY(ui.open());
+    ui.propose();
+    QVERIFY(ui.consent());
+    QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
+
+    TracedApplication worker(ui.fixture.server->port());
+    const QByteArray release = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
+    for (int hold = 0; hold < 10; ++hold) {
+        worker.tryLock("wallet:7", TracedCapture::token(hold));
+        worker.run({ "EVAL", release, "1", "wallet:7", TracedCapture::token(hold) });
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(ui.flow().report() && ui.flow().report()->find(0, "wallet:7")
+            && ui.flow().report()->find(0, "wallet:7")->releases == 10,
+        tracePatience);
+    lock.stop();
+    QVERIFY(ui.cancel());
+
+    const auto* offered = ui.page().findChild<QComboBox*>(QStringLiteral("offeredKeys"));
+    QCOMPARE(offered->currentText(), u"cache:report");
+    QCOMPARE(offered->count(), 1);
 }
 
 void TracePanelTest::drawsTheSandboxDeadlock()

@@ -21,6 +21,7 @@ private Q_SLOTS:
     void subscribersNameTheirFairLock();
     void deniedScriptsAreReportedInASearch();
     void ownErrorsDoNotCount();
+    void aPipedDiagnosisSaysWhatItWaitsFor();
 };
 
 void CliLeadsTest::subscribersNameTheirFairLock()
@@ -78,6 +79,41 @@ void CliLeadsTest::ownErrorsDoNotCount()
     const CliResult result = CliFixture::finish(*process);
     QVERIFY(fixture.client.run({ "INFO", "errorstats" }).text.contains("NOPERM"));
     QVERIFY2(result.out.contains("scripts ran") && !result.out.contains("error counts"), result.out.constData());
+}
+
+void CliLeadsTest::aPipedDiagnosisSaysWhatItWaitsFor()
+{
+    TraceFixture fixture(cliPath());
+    TracedApplication worker(fixture.server->port());
+    const QByteArray key = "lock:report";
+    const auto token = [](char digit) -> QByteArray { return QByteArray("7f9c2ba4e88f827d616045507605853") + digit; };
+    const auto ifHeld = [&](char digit, const QByteArray& call) {
+        worker.run({ "EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call(" + call + ") end", "1", key,
+            token(digit) });
+    };
+    // The model's expiry can lag behind the server's, so a second key marks a later time.
+    const auto overrun = [&](char digit) {
+        ifHeld(digit, "'pexpire', KEYS[1], 500");
+        fixture.client.run({ "SET", "work", "1", "PX", "1000" });
+        QTRY_VERIFY(fixture.client.run({ "GET", "work" }).text.isEmpty());
+        ifHeld(digit, "'del', KEYS[1]");
+    };
+
+    worker.tryLock(key, token('1'));
+    const auto process = fixture.cli.start(QStringLiteral("diagnose --yes --force --duration 50s").split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    overrun('1');
+    worker.tryLock(key, token('2'));
+
+    const QByteArray note = "The trace is waiting for a hold of lock:report to expire";
+    QByteArray err;
+    QTRY_VERIFY2_WITH_TIMEOUT((err += process->readAllStandardError()).contains(note), err.constData(), 20'000);
+    overrun('2');
+
+    const CliResult result = finishWhile(*process, [] {});
+    QCOMPARE(QByteArray(err + result.err).count(note), 1);
+    QVERIFY2(result.out.contains("acquired") && !result.out.contains("already held") && !result.out.contains(note),
+        result.out.constData());
 }
 
 QTEST_GUILESS_MAIN(CliLeadsTest)
