@@ -460,16 +460,16 @@ void NodeTracer::readErrorCounts()
     if (!m_canReadInfo || !m_canReadErrors || m_trace->lines() == 0)
         return;
 
-    const auto failedCalls = std::make_shared<qint64>(0);
-    m_control.send({ "INFO", "commandstats" }, [this, failedCalls](const Result<ReplyView>& reply) {
+    const auto calls = std::make_shared<ScriptErrorCounts>();
+    m_control.send({ "INFO", "commandstats" }, [this, calls](const Result<ReplyView>& reply) {
         m_canReadErrors = reply.has_value();
-        *failedCalls = reply ? failedScriptCallsIn(reply->bytes()) : 0;
+        *calls = reply ? failedCallsIn(reply->bytes()) : ScriptErrorCounts();
     });
-    m_control.send({ "INFO", "errorstats" }, [this, failedCalls](const Result<ReplyView>& reply) {
+    m_control.send({ "INFO", "errorstats" }, [this, calls](const Result<ReplyView>& reply) {
         m_canReadErrors = m_canReadErrors && reply.has_value();
         if (m_canReadErrors && reply) {
-            m_trace->setErrorCounts({ *failedCalls,
-                withoutOwnErrors(m_control.spec().endpoint().text(), factsIn(reply->bytes()).errorReplies) });
+            calls->byCode = withoutOwnErrors(m_control.spec().endpoint().text(), factsIn(reply->bytes()).errorReplies);
+            m_trace->setErrorCounts(*calls);
         }
     });
 }

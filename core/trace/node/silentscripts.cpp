@@ -2,9 +2,9 @@
 #include "trace/node/silentscripts.h"
 
 #include "assessment/thresholds.h"
-#include "redis/serverfacts.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -12,15 +12,19 @@
 
 namespace lockscope {
 
-qint64 failedScriptCallsIn(QByteArrayView info)
+ScriptErrorCounts failedCallsIn(QByteArrayView info)
 {
-    qint64 calls = 0;
-    for (const char* command : { "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro" }) {
-        const QByteArrayList fields = infoField(info, QByteArray("cmdstat_").append(command)).split(',');
-        for (const QByteArray& field : fields)
-            calls += field.startsWith("failed_calls=") ? field.sliced(field.indexOf('=') + 1).toLongLong() : 0;
+    static const QRegularExpression row(QStringLiteral(R"(cmdstat_([^:]+):.*rejected_calls=(\d+),failed_calls=(\d+))"));
+    ScriptErrorCounts counts;
+    for (const QRegularExpressionMatch& match : row.globalMatch(QString::fromLatin1(info))) {
+        // MONITOR does not show a rejected script call. Subcommands, such as those of CLIENT, serve connections.
+        const QString command = match.captured(1);
+        if (command.startsWith(u"eval") || command.startsWith(u"fcall"))
+            counts.failedCalls += match.capturedView(3).toLongLong();
+        else if (!command.contains(u'|'))
+            counts.rejectedSteps += match.capturedView(2).toLongLong();
     }
-    return calls;
+    return counts;
 }
 
 void SilentScripts::take(Line line)
@@ -32,7 +36,8 @@ void SilentScripts::take(Line line)
 void SilentScripts::take(const ScriptErrorCounts& counts)
 {
     const Sample now { counts, m_silentCalls, m_ownCalls };
-    m_rises += now.commonErrors() > m_latest.commonErrors() ? 1 : 0;
+    m_rises
+        += now.commonErrors() > m_latest.commonErrors() && counts.rejectedSteps > m_latest.errors.rejectedSteps ? 1 : 0;
 
     // CONFIG RESETSTAT makes the earlier samples useless.
     if (!std::exchange(m_hasSamples, true) || counts.failedCalls < m_latest.errors.failedCalls) {
@@ -40,6 +45,20 @@ void SilentScripts::take(const ScriptErrorCounts& counts)
         m_rises = 0;
     }
     m_latest = now;
+}
+
+/// A script that catches its error does not fail, but the server counts the rejection for the command that it tried to
+/// run. An error of a client's handshake, or of a command that was executed, is not counted there.
+bool SilentScripts::areRejectionsCaught(qint64 silent, bool areAllSilent) const
+{
+    // The error replies exclude redirections, and the commands that this process was denied.
+    const qint64 rejected = std::min(
+        m_latest.errors.rejectedSteps - m_first.errors.rejectedSteps, m_latest.commonErrors() - m_first.commonErrors());
+
+    // The probes of another Lockscope process raise the counts once.
+    const bool doRejectionsRecur = std::min(m_rises, silent) >= threshold::failingSamples;
+    // Clients' own commands are rejected too, so beside working scripts, only similar numbers link the two.
+    return doRejectionsRecur && 2 * rejected >= silent && (areAllSilent || rejected <= 2 * silent);
 }
 
 QString SilentScripts::risenErrorsText(bool areAllSilent) const
@@ -54,14 +73,10 @@ QString SilentScripts::risenErrorsText(bool areAllSilent) const
     if (areAllSilent && unknownScripts >= threshold::failingSamples && 4 * unknownScripts > 3 * calls)
         return QStringLiteral("NOSCRIPT +%1").arg(unknownScripts);
 
-    // A script that catches its error does not fail, so only the number of errors links them to its calls. The probes
-    // of another Lockscope process raise that number once.
     const qint64 silent = calls - unknownScripts;
     const qint64 failed = m_latest.errors.failedCalls - m_first.errors.failedCalls - unknownScripts
         - (m_latest.ownCalls - m_first.ownCalls);
-    const bool doErrorsKeepPace = std::min(m_rises, silent) >= threshold::failingSamples
-        && 2 * (m_latest.commonErrors() - m_first.commonErrors()) >= silent;
-    if (silent <= 0 || (failed <= 0 && !doErrorsKeepPace))
+    if (silent <= 0 || (failed <= 0 && !areRejectionsCaught(silent, areAllSilent)))
         return {};
 
     QStringList risen;

@@ -13,9 +13,10 @@ namespace lockscope {
 struct ScriptErrorCounts {
     qint64 failedCalls = 0; ///< calls of scripts and functions that returned an error, including NOSCRIPT
     QMap<QByteArray, qint64> byCode {}; ///< error replies, without the ERR and NOPERM replies to this process
+    qint64 rejectedSteps = 0; ///< calls that the server rejected, of the commands that a script can run
 };
-/// ScriptErrorCounts::failedCalls in a reply to INFO commandstats; 0 if the server does not count them.
-[[nodiscard]] qint64 failedScriptCallsIn(QByteArrayView info);
+/// The calls in a reply to INFO commandstats; 0 if the server does not count them. `byCode` is empty.
+[[nodiscard]] ScriptErrorCounts failedCallsIn(QByteArrayView info);
 
 /// Compares the script calls that show no commands with the server's error counters. MONITOR shows neither errors nor
 /// denied commands, so a script that is stopped looks like one whose commands are hidden. No I/O. Not thread-safe.
@@ -38,6 +39,8 @@ private:
         [[nodiscard]] qint64 commonErrors() const { return errors.byCode.value("ERR") + errors.byCode.value("NOPERM"); }
     };
 
+    /// Whether `silent` calls have probably caught the rejection of their first command.
+    [[nodiscard]] bool areRejectionsCaught(qint64 silent, bool areAllSilent) const;
     /// Such as `ERR +14`; empty unless the errors can be those of the silent calls.
     [[nodiscard]] QString risenErrorsText(bool areAllSilent) const;
 
@@ -45,7 +48,7 @@ private:
     Sample m_latest;
     qint64 m_silentCalls = 0;
     qint64 m_ownCalls = 0;
-    qint64 m_rises = 0; // samples with new ERR or NOPERM errors
+    qint64 m_rises = 0; // samples with new rejections, and new ERR or NOPERM errors
     bool m_hasSamples = false;
     bool m_isAfterCall = false;
 };

@@ -16,6 +16,7 @@ struct ScriptTraffic {
     int failedCalls = 0;
     QByteArray code {}; ///< of one error reply
     int errorSeconds = 10; ///< for how long the errors continue
+    int rejectedSteps = 0;
 };
 
 /// The messages of the blind spots about scripts. Also checks that the diagnosis has no problem.
@@ -32,7 +33,8 @@ QString scriptSpotsOf(const ScriptTraffic& traffic)
             capture.script(TracedCapture::client(1), { "probe" }, {}, { { "TIME" } });
         if (second < traffic.errorSeconds) {
             counts.failedCalls += traffic.failedCalls;
-            counts.byCode[traffic.code] += traffic.code.isEmpty() ? 0 : 1;
+            counts.rejectedSteps += traffic.rejectedSteps;
+            counts.byCode[traffic.code] += traffic.code.isEmpty() ? 0 : std::max(traffic.rejectedSteps, 1);
         }
         capture.node().setErrorCounts(counts);
     }
@@ -68,6 +70,7 @@ private Q_SLOTS:
     void stoppedScriptsAreOneBlindSpot();
     void workingScriptsDoNotHideThem();
     void hiddenScriptsAreNotSaidToFail();
+    void errorsOfOtherCommandsDoNotCount();
     void aScriptThatIsLoadedIsNotStopped();
     void errorsOfLockscopeDoNotCount();
     void readsTheFailedCalls();
@@ -78,12 +81,13 @@ void SilentScriptsTest::stoppedScriptsAreOneBlindSpot()
     QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1, .code = "ERR" }, "ERR +10"));
     QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1, .code = "NOPERM", .errorSeconds = 1 }, "NOPERM +1"));
     QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1 }, "failed_calls +10")); // a code of the script's own
-    QVERIFY(saysBoth({ .silentCalls = 1, .code = "ERR" }, "ERR +10")); // redis.pcall()
+    QVERIFY(saysBoth({ .silentCalls = 1, .code = "ERR", .rejectedSteps = 1 }, "ERR +10")); // redis.pcall()
 }
 
 void SilentScriptsTest::workingScriptsDoNotHideThem()
 {
     QVERIFY(saysBoth({ .silentCalls = 1, .workingCalls = 5, .failedCalls = 1, .code = "ERR" }, "ERR +10"));
+    QVERIFY(saysBoth({ .silentCalls = 1, .workingCalls = 5, .code = "ERR", .rejectedSteps = 1 }, "ERR +10"));
     QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 5 }), QString());
     QCOMPARE(scriptSpotsOf({ .workingCalls = 5, .failedCalls = 1, .code = "ERR" }), QString());
 }
@@ -91,7 +95,17 @@ void SilentScriptsTest::workingScriptsDoNotHideThem()
 void SilentScriptsTest::hiddenScriptsAreNotSaidToFail()
 {
     QCOMPARE(scriptSpotsOf({ .silentCalls = 1 }), hiddenScriptsText());
-    QCOMPARE(scriptSpotsOf({ .silentCalls = 5, .code = "ERR" }), hiddenScriptsText());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 5, .code = "ERR", .rejectedSteps = 1 }), hiddenScriptsText());
+}
+
+void SilentScriptsTest::errorsOfOtherCommandsDoNotCount()
+{
+    // A script returns early, and each new connection sends a command that the server does not know.
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 5, .code = "ERR" }), QString());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .code = "ERR" }), hiddenScriptsText());
+
+    // A client is denied far more commands than the script has calls.
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 5, .code = "NOPERM", .rejectedSteps = 9 }), QString());
 }
 
 void SilentScriptsTest::aScriptThatIsLoadedIsNotStopped()
@@ -105,16 +119,21 @@ void SilentScriptsTest::errorsOfLockscopeDoNotCount()
 {
     QCOMPARE(scriptSpotsOf({ .workingCalls = 1, .ownCalls = 1, .failedCalls = 1, .code = "ERR" }), QString());
     QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .ownCalls = 1, .failedCalls = 1 }), hiddenScriptsText());
-    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .code = "NOPERM", .errorSeconds = 1 }), hiddenScriptsText());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .code = "NOPERM", .errorSeconds = 1, .rejectedSteps = 1 }),
+        hiddenScriptsText());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .rejectedSteps = 1 }), hiddenScriptsText());
 }
 
 void SilentScriptsTest::readsTheFailedCalls()
 {
-    QCOMPARE(failedScriptCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1,rejected_calls=7,failed_calls=2\r\n"
-                                 "cmdstat_get:calls=9,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=5\r\n"
-                                 "cmdstat_fcall:calls=9,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=1\r\n"),
-        3);
-    QCOMPARE(failedScriptCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1\r\n"), 0);
+    const ScriptErrorCounts counts
+        = failedCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1,rejected_calls=7,failed_calls=2\r\n"
+                        "cmdstat_get:calls=9,usec=1,usec_per_call=0.1,rejected_calls=4,failed_calls=5\r\n"
+                        "cmdstat_client|setinfo:calls=9,usec=1,usec_per_call=0.1,rejected_calls=8,failed_calls=8\r\n"
+                        "cmdstat_fcall:calls=9,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=1\r\n");
+    QCOMPARE(counts.failedCalls, 3);
+    QCOMPARE(counts.rejectedSteps, 4);
+    QCOMPARE(failedCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1\r\n").failedCalls, 0);
 }
 
 QTEST_GUILESS_MAIN(SilentScriptsTest)
