@@ -12,6 +12,7 @@
 #include "families/lockrole.h"
 #include "families/model/lockholders.h"
 #include "families/separatelocks.h"
+#include "locks/evidence/contention.h"
 #include "locks/jobstate.h"
 #include "locks/names/keypattern.h"
 #include "locks/names/leadername.h"
@@ -91,7 +92,8 @@ void addErrorReplies(Lead& lead, const GroupCase& group, const ProblemReport& re
     }
 }
 
-MaybeDoubt unservedDoubt(const GroupCase& group)
+/// If the longest wait for a free lock was a sleep, `Lead::usualMs` is the TTL that the sleeper had read.
+MaybeDoubt unservedDoubt(const GroupCase& group, const ProblemReport& report)
 {
     GroupDoubt waited { { .cause = LeadCause::WaitedWhileFree } };
     for (const TracedLock* lock : group.tracedLocks) {
@@ -100,8 +102,13 @@ MaybeDoubt unservedDoubt(const GroupCase& group)
             continue;
         waited.lead.lacksPermits = lock->isExhaustedCounter && (waited.lead.count == 0 || waited.lead.lacksPermits);
         ++waited.lead.count;
-        waited.lead.durationMs = std::max(waited.lead.durationMs, waitMs);
         waited.keys += lock->key;
+        if (waitMs <= waited.lead.durationMs)
+            continue;
+
+        const TtlSleep sleep = report.contention ? report.contention->sleeps.value(lock->id) : TtlSleep();
+        waited.lead.durationMs = waitMs;
+        waited.lead.usualMs = sleep.freeMs >= waitMs ? sleep.ttlMs : 0;
     }
     if (waited.lead.count > 0)
         return waited;
@@ -579,7 +586,7 @@ std::optional<GroupDoubt> doubtAbout(
     if (!group.remarkedKeys.isEmpty())
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
     for (const MaybeDoubt& doubt :
-        { failingDoubt(group), unservedDoubt(group), unbalancedDoubt(group, report), earlyReleaseDoubt(group),
+        { failingDoubt(group), unservedDoubt(group, report), unbalancedDoubt(group, report), earlyReleaseDoubt(group),
             stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report.takenAt),
             possibleLockDoubt(group, report.takenAt), renewedHoldDoubt(group, report) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))

@@ -77,6 +77,15 @@ LeadText unservedLeadText(const Lead& lead)
             LeadWords::tr("The application may set the permits later, or in another database."),
             LeadWords::tr("Check whether the application sets the permits before it uses the semaphore.") };
     }
+    if (lead.cause == LeadCause::WaitedWhileFree && lead.usualMs > 0) {
+        return { {},
+            LeadWords::tr("A client read a TTL of %1 when it was refused, and tried again only when that TTL ended. "
+                          "The lock had been released, and was free for at least %2 of that time.")
+                .arg(measuredLengthText(lead.usualMs), leadSpan(lead.durationMs)),
+            LeadWords::tr("The client may run on a schedule whose period equals the TTL."),
+            LeadWords::tr("Check whether the client sleeps for the TTL that it reads. If so, limit its pause between "
+                          "attempts, or make sure that a release wakes it.") };
+    }
     if (lead.cause == LeadCause::WaitedWhileFree) {
         return { {},
             LeadWords::tr("A client kept waiting for at least %1 after the lock had become free.")

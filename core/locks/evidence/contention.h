@@ -3,6 +3,8 @@
 
 #include "locks/evidence/tracereport.h"
 
+#include <QHash>
+
 #include <functional>
 #include <memory>
 
@@ -136,6 +138,12 @@ struct ContentionGroup {
     QString nextStep; ///< likewise
 };
 
+/// The longest sleep on one key of a client that read the TTL at its refusal, and returned only when that TTL ended.
+struct TtlSleep {
+    qint64 ttlMs = 0; ///< what the client read
+    qint64 freeMs = 0; ///< for how much of the sleep the lock was free
+};
+
 struct Contention {
     qint64 durationMs = 0;
     qint64 commands = 0; ///< that the trace saw on all keys
@@ -143,6 +151,7 @@ struct Contention {
     qint64 omittedGroups = 0; ///< a lower bound if the trace has also dropped locks
     /// The processes that acquired a lock or were refused. One that was seen through a proxy has no address.
     QList<TracedClient> processes;
+    QHash<quint64, TtlSleep> sleeps {}; ///< by TracedLock::id
 };
 
 /// A copy without some groups; null for null.

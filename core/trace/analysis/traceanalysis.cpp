@@ -153,11 +153,18 @@ void addTracedNode(TraceReport& report, const NodeTrace& node, qint64 clockOffse
     report.coverage.merge(node.coverage());
 }
 
-void addTracedSums(TraceReport& report, const TraceGroups& groups, const HostNames& names)
+void addTracedSums(TraceReport& report, const TraceGroups& groups, const TracedLocks& locks, const HostNames& names)
 {
     Contention contention = groups.contention().result(names);
     contention.durationMs = report.durationMs;
     contention.commands = report.commands;
+    for (const TracedLockSummary& summary : locks) {
+        const KeySleepers& sleepers = summary.key->trace.waits().sleepers();
+        if (sleepers.sleptWhileFreeUs() > 0) {
+            contention.sleeps.insert(summary.lock.id,
+                { sleepers.sleptTtlUs() / traceMillisecond, sleepers.sleptWhileFreeUs() / traceMillisecond });
+        }
+    }
     report.contention = std::make_shared<const Contention>(std::move(contention));
     report.groups = groups.list();
 }
@@ -325,7 +332,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     report.activity = makeTraceActivity(std::move(activities), m_scope);
     if (m_nodes.size() > 1)
         locks = mergeTracedNodes(std::move(locks), m_quorum);
-    addTracedSums(report, groups, m_scope.names);
+    addTracedSums(report, groups, locks, m_scope.names);
     addBlockedHolders(locks, m_nodes, m_scope.names);
     WaitGraph graph = findWaitEdges(locks);
     selectTracedLocks(locks, graph.edges, m_scope);

@@ -76,6 +76,7 @@ void KeySleepers::noteCommand(const LockEffect& effect, qint64 freeSinceUs)
 
 void KeySleepers::noteReturn(Client& client, qint64 nowUs)
 {
+    const qint64 ttlUs = client.wakeUs - client.askedUs;
     const qint64 pauseUs = nowUs - std::exchange(client.askedUs, nowUs);
     const bool wasRefused = std::exchange(client.isRefused, false);
 
@@ -92,7 +93,10 @@ void KeySleepers::noteReturn(Client& client, qint64 nowUs)
 
     client.pauseUs = followsTtl ? 0 : pauseUs;
     client.sleptUs = hasSlept ? pauseUs : 0;
-    m_sleptWhileFreeUs = std::max(m_sleptWhileFreeUs, hasSlept ? freeUs : 0);
+    if (hasSlept && freeUs > m_sleptWhileFreeUs) {
+        m_sleptWhileFreeUs = freeUs;
+        m_sleptTtlUs = ttlUs;
+    }
 }
 
 } // namespace lockscope

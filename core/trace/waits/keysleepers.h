@@ -24,6 +24,8 @@ public:
 
     /// The most time for which the lock was free during one sleep; 0 unless that was long.
     [[nodiscard]] qint64 sleptWhileFreeUs() const { return m_isScheduled ? 0 : m_sleptWhileFreeUs; }
+    /// The TTL that the client had read before that sleep.
+    [[nodiscard]] qint64 sleptTtlUs() const { return m_sleptTtlUs; }
     [[nodiscard]] size_t size() const { return m_clients.size(); }
 
 private:
@@ -46,6 +48,7 @@ private:
     qint64 m_freeUs = 0; // the sum of the key's free periods, up to `m_countedUs`
     qint64 m_countedUs = 0;
     qint64 m_sleptWhileFreeUs = 0;
+    qint64 m_sleptTtlUs = 0;
     bool m_isScheduled = false; // jobs ask for the key once per TTL, whatever the outcome
 };
 

@@ -61,6 +61,7 @@ public:
     /// current hold. It counts if the effect is a refusal, or follows one.
     void noteTtlRead(const LockEffect& effect, quint64 holderId, qint64 expiresUs, bool isInSeconds);
     [[nodiscard]] KeySleepers& sleepers() { return m_sleepers; }
+    [[nodiscard]] const KeySleepers& sleepers() const { return m_sleepers; }
     /// The server has confirmed a subscription that has lasted while the key was free for this long.
     void noteSubscriberOfFreeKey(qint64 freeUs) { m_subscribedWhileFreeUs = std::max(m_subscribedWhileFreeUs, freeUs); }
     /// The longest time for which such a subscriber or a sleeper has waited for the free key; else 0.

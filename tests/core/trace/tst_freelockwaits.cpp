@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/results/leadtext.h"
 #include "families/model/redissonnames.h"
 #include "support/tracedcapture.h"
 #include "trace/node/tracekeyreader.h"
@@ -80,15 +81,26 @@ public:
             trace.applyReading({ request.database, { request.key, {}, -2 } }, trace.nowUs());
     }
 
-    /// Each lead as `REASON KEY SECONDS`, after a word for each problem.
-    [[nodiscard]] QString verdict()
+    [[nodiscard]] ProblemReport diagnose()
     {
         const TraceReport trace = report();
         const ProblemFinder finder;
         ProblemReport diagnosis = finder.diagnose(&trace, { steadyNow(), nowMs() });
         diagnosis.groups = finder.account().groups({}, &trace, diagnosis.takenAt);
+        diagnosis.contention = trace.contention;
         addGroupResults(diagnosis, finder, {}, &trace);
+        return diagnosis;
+    }
+    [[nodiscard]] LeadText firstLead()
+    {
+        const ProblemReport diagnosis = diagnose();
+        return leadText(leadsOf(diagnosis).value(0), diagnosis);
+    }
 
+    /// Each lead as `REASON KEY SECONDS`, after a word for each problem.
+    [[nodiscard]] QString verdict()
+    {
+        const ProblemReport diagnosis = diagnose();
         QStringList words(std::ssize(diagnosis.problems), QStringLiteral("problem"));
         for (const QList<GroupSummary> leads = leadsOf(diagnosis); const GroupSummary& group : leads) {
             words << leadReasonName(group.lead.cause) << QString::fromUtf8(group.keys.join(','))
@@ -111,6 +123,7 @@ class FreeLockWaitsTest : public QObject {
 private Q_SLOTS:
     void aSleeperIsALead_data();
     void aSleeperIsALead();
+    void aLeadSaysWhoWaited();
     void aSleeperNeedsItsOwnTtlAndToken();
     void aSleeperOfAHeldLockIsNoLead();
     void otherHoldsDoNotHideASleeper();
@@ -148,6 +161,32 @@ void FreeLockWaitsTest::aSleeperIsALead()
             QVERIFY2(!lock.verdict().contains(u"unserved"), qPrintable(lock.verdict()));
         QVERIFY(!lock.report().hasWarnings());
     }
+}
+
+void FreeLockWaitsTest::aLeadSaysWhoWaited()
+{
+    AwaitedLock slept(TtlRead::InScript);
+    slept.ask(1, true);
+    slept.wait(1000);
+    slept.ask(2, false);
+    slept.wait(2000);
+    slept.give(1);
+    slept.wait(awaitedTtlMs - 3000);
+    slept.work(2);
+    const LeadText sleeper = slept.firstLead();
+    QVERIFY2(sleeper.facts.contains(u"read a TTL of 8.0 s") && sleeper.facts.contains(u"free for at least 6"),
+        qPrintable(sleeper.facts));
+    QVERIFY2(
+        sleeper.decision.contains(u"pause") && !sleeper.decision.contains(u"Pub/Sub"), qPrintable(sleeper.decision));
+
+    AwaitedLock subscribed;
+    seedLocksOfChannels({ AwaitedLock::fairChannel() }, 0, subscribed.node());
+    subscribed.readAsMissing();
+    subscribed.wait(20'000);
+    subscribed.survey();
+    const LeadText subscriber = subscribed.firstLead();
+    QVERIFY2(
+        !subscriber.facts.contains(u"TTL") && subscriber.decision.contains(u"Pub/Sub"), qPrintable(subscriber.facts));
 }
 
 void FreeLockWaitsTest::aSleeperNeedsItsOwnTtlAndToken()
