@@ -281,9 +281,11 @@ QList<GroupSummary> leadsOf(const ProblemReport& report, qsizetype most)
 
 const Problem* remarkOf(const ProblemReport& report, const GroupSummary& lead)
 {
-    const auto found = std::ranges::find_if(report.problems, [&lead](const Problem& problem) {
+    // Only its own entry says what a sleeper did.
+    const bool isOtherWait = lead.lead.cause == LeadCause::WaitedWhileFree && lead.lead.usualMs == 0;
+    const auto found = std::ranges::find_if(report.problems, [&lead, isOtherWait](const Problem& problem) {
         const bool isSameSubject = lead.lead.cause == LeadCause::Remark
-            || (lead.lead.cause == LeadCause::WaitedWhileFree && problem.rule == Rule::WaitersOnFreeLock)
+            || (isOtherWait && problem.rule == Rule::WaitersOnFreeLock)
             || (isAboutOpenHolds(lead.lead.cause)
                 && (problem.isAboutCurrentHolds() || problem.rule == Rule::RefusingKey));
         return problem.severity == TraceSeverity::Info && isSameSubject

@@ -179,11 +179,20 @@ void FreeLockWaitsTest::aLeadSaysWhoWaited()
     QVERIFY2(
         sleeper.decision.contains(u"pause") && !sleeper.decision.contains(u"Pub/Sub"), qPrintable(sleeper.decision));
 
+    // A remark about the same wait does not take the place of that text.
+    ProblemReport remarked = slept.diagnose();
+    Problem& remark = remarked.problems.emplace_back();
+    remark.rule = Rule::WaitersOnFreeLock;
+    remark.severity = TraceSeverity::Info;
+    remark.keys = { awaitedKey };
+    QVERIFY(!remarkOf(remarked, leadsOf(remarked).value(0)));
+
     AwaitedLock subscribed;
     seedLocksOfChannels({ AwaitedLock::fairChannel() }, 0, subscribed.node());
     subscribed.readAsMissing();
     subscribed.wait(20'000);
     subscribed.survey();
+    QVERIFY(remarkOf(remarked, leadsOf(subscribed.diagnose()).value(0)));
     const LeadText subscriber = subscribed.firstLead();
     QVERIFY2(
         !subscriber.facts.contains(u"TTL") && subscriber.decision.contains(u"Pub/Sub"), qPrintable(subscriber.facts));
