@@ -252,6 +252,8 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     noteRefusedClients(entry->refused, lock);
     entry->tokenIds = lock.tokenIds;
     entry->traceStartedMs = m_trace.startedMs;
+    if (entry->beforeTrace && entry->id.isValid() && m_trace.isRunning)
+        deferToWatchedPolling(traced, *entry->beforeTrace);
     entry->hold = entry->beforeTrace ? accumulated(traced, *entry->beforeTrace) : traced;
     dropRefusedHolders(entry->hold.holders, entry->refused);
     confirmEarlierConnections(entry->hold.holders, report);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/problemcells.h"
 
+#include "assessment/assessmenttext.h"
 #include "assessment/card/lockcard.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/thresholds.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "problemlines/rowfacts.h"
 
@@ -43,7 +46,23 @@ void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard
     }
 }
 
-QString problemRowSentence(const Problem& problem)
+/// With the time of a traced finding in place of its age, which changes every second.
+QString datedProblemPhrase(const Problem& problem, const ProblemReport* report)
+{
+    Assessment verdict = problem.verdict;
+    verdict.finding = problem.finding ? &*problem.finding : nullptr;
+    const bool isAged = verdict.finding && verdict.findingAge > threshold::currentEvidence
+        && !(verdict.isPresumed && verdict.rule == Rule::WaitCycle);
+    if (!isAged || !report || verdict.finding->seenAt == unknownTime)
+        return problemPhraseOf(problem);
+
+    const qint64 seenMs
+        = report->takenAtMs - std::chrono::round<Milliseconds>(report->takenAt - verdict.finding->seenAt).count();
+    return problemPhraseOf(problem).replace(withEvidenceAge({}, verdict),
+        ProblemCellText::tr("%1 (observed at %2)").arg(QString(), wallTimeText(seenMs).section(u'.', 0, -2)));
+}
+
+QString problemRowSentence(const Problem& problem, const ProblemReport* report)
 {
     constexpr int longestKey = 120;
     const bool isProvenCycle
@@ -56,10 +75,11 @@ QString problemRowSentence(const Problem& problem)
 
     const QString subject = problemSubject(problem);
     if (!problem.isAboutCurrentHolds() || problem.verdict.holdsData || problem.locks.empty())
-        return ProblemCellText::tr("%1 – %2.", "locks and their problem").arg(subject, problemPhraseOf(problem));
+        return ProblemCellText::tr("%1 – %2.", "locks and their problem")
+            .arg(subject, datedProblemPhrase(problem, report));
     const QString sentence = problem.keys.size() == 1 ? ProblemCellText::tr("%1 looks stuck: %2.")
                                                       : ProblemCellText::tr("%1 look stuck: %2.");
-    return sentence.arg(subject, problemPhraseOf(problem));
+    return sentence.arg(subject, datedProblemPhrase(problem, report));
 }
 
 QString leadRowSentence(const GroupSummary& lead, const ProblemReport& report)
@@ -100,7 +120,8 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
         cells.row.who = card.verdict;
     }
 
-    cells.sentence = row.problem ? problemRowSentence(*row.problem) : leadRowSentence(*row.lead, *context.report);
+    cells.sentence
+        = row.problem ? problemRowSentence(*row.problem, context.report) : leadRowSentence(*row.lead, *context.report);
     setProblemButton(cells, row, card, canTrace);
     cells.explanation = problemRowExplanation(cells, card);
     return cells;

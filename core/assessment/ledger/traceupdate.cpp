@@ -60,6 +60,16 @@ std::shared_ptr<const HoldEvidence> evidenceKeptByTrace(
     return before;
 }
 
+void deferToWatchedPolling(HoldEvidence& traced, const HoldEvidence& before)
+{
+    // Each further attempt that the trace could still see takes time.
+    const bool hasSeenTooLittle = traced.isTraced() && traced.refusals < threshold::blockingRefusals
+        && traced.tracedUntil - traced.quietSince < threshold::blockingHold * (traced.refusals + 1);
+    const bool hasFoundNobody = traced.waitingCount == 0 || traced.waiterCount == 0;
+    if (before.wasPolled && before.waiterCount < 0 && hasSeenTooLittle && hasFoundNobody && !traced.doWaitersOnlyRead)
+        traced.waiterCount = traced.waitingCount = -1;
+}
+
 void noteRefusedClients(QList<QByteArray>& refused, const TracedLock& lock)
 {
     for (qsizetype i = 0; !lock.onlyChecked && i < lock.waiters.size() && refused.size() < mostRefusedClients; ++i) {

@@ -32,4 +32,7 @@ void dropRefusedHolders(QList<TracedHolder>& holders, const QList<QByteArray>& r
 /// Marks the holders as connected whose connections have been open since their last command.
 void confirmEarlierConnections(QList<TracedHolder>& holders, const TraceReport& report);
 
+/// Withdraws the count of a running trace that has seen too little to explain the polling that a watch saw before it.
+void deferToWatchedPolling(HoldEvidence& traced, const HoldEvidence& before);
+
 } // namespace lockscope

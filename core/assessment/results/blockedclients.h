@@ -30,7 +30,10 @@ namespace lockscope {
 /// A lower bound, for a problem that blocks clients. After a count has become old, only polling shows a client.
 [[nodiscard]] inline qint32 currentlyBlocked(const Problem& problem)
 {
-    if (!isWaiterCountOld(problem) && !areClientsOnlyRefused(problem))
+    // Refused attempts look like polling too.
+    if (areClientsOnlyRefused(problem))
+        return 0;
+    if (!isWaiterCountOld(problem))
         return std::max(problem.waiters, problem.isContended ? 1 : 0);
     const auto isPolled
         = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };

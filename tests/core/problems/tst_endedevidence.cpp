@@ -4,7 +4,9 @@
 #include "assessment/results/groupresults.h"
 #include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
+#include "problemlines/problemcells.h"
 #include "problems/incidentending.h"
+#include "problems/problemtally.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "support/assessedlocks.h"
 #include "support/replay/watchedsite.h"
@@ -93,6 +95,9 @@ private Q_SLOTS:
     void anIncidentCallsNoLockStillHeld();
     void anEndedProblemIsInThePastTense();
     void refusedClientsAreNotCalledWaiters();
+    void aYoungTraceKeepsWhatTheWatchSaw();
+    void aTraceThatSawEnoughExplainsThePolling();
+    void theLineGivesTheTimeOfAFinding();
     void theHolderOfALockWithoutTtlMayBeWorking();
 };
 
@@ -314,10 +319,62 @@ void EndedEvidenceTest::refusedClientsAreNotCalledWaiters()
         const ProblemReport& report = window.window();
         const LockCard card = lockCard(window.show("lock:sync"), { .now = report.takenAt, .report = &report });
         QCOMPARE(card.fact(CardFact::Waiters).text, waits ? u"1"_s : u"≥ 3 attempts refused"_s);
+        QCOMPARE(ProblemCounter().count(report, Health::Live, false, report.takenAt).blocked, waits ? 1 : 0);
 
         const QString finding = window.trace()->findings.value(0).evidence;
         QVERIFY2(finding.startsWith(waits ? u"Clients waited for"_s : u"Attempts to acquire"_s), qPrintable(finding));
     }
+}
+
+void EndedEvidenceTest::aYoungTraceKeepsWhatTheWatchSaw()
+{
+    // The trace begins in every phase of a task that skips its run.
+    for (Milliseconds watched = 40s; watched < 45s; watched += 1s) {
+        Site site({ "key=lock:sync", "key=lock:sync start=1s pause=5s" });
+        Window window(site);
+        window.watchFor(watched);
+        QCOMPARE(window.window().counts().current, 1);
+
+        QStringList demoted;
+        window.followWindow([&demoted](const ProblemReport& report) {
+            if (report.counts().current != 1 || urgencyOf(report.problems.front()) != Urgency::Blocking)
+                demoted += presentOf(report);
+        });
+        window.traceFor(12s);
+        QCOMPARE(demoted, QStringList());
+
+        const ProblemReport& report = window.window();
+        QCOMPARE(ProblemCounter().count(report, Health::Live, false, report.takenAt).blocked, 0);
+    }
+}
+
+void EndedEvidenceTest::aTraceThatSawEnoughExplainsThePolling()
+{
+    // The rival makes its last attempt early in the trace.
+    Site site({ "key=lock:sync ttl=10m", "key=lock:sync ttl=10m start=1s pause=5s until=43s" });
+    Window window(site);
+    window.watchFor(40s);
+    QCOMPARE(window.window().counts().current, 1);
+
+    window.traceFor(35s);
+    QCOMPARE(window.window().counts().current, 0);
+}
+
+void EndedEvidenceTest::theLineGivesTheTimeOfAFinding()
+{
+    Site site({ "key=lock:export ttl=2s work=3s pause=500ms retry=200ms count=2 start=0s until=19s" });
+    Window window(site);
+    window.traceFor(20s);
+
+    QStringList sentences;
+    for (int i = 0; i < 3; ++i) {
+        window.watchFor(10s);
+        const ProblemReport& report = window.window();
+        const OutlineRow row { .problem = std::make_shared<const Problem>(report.problems.at(0)) };
+        sentences += problemCells(row, nullptr, { .now = report.takenAt, .report = &report }, false).sentence;
+    }
+    sentences.removeDuplicates();
+    QVERIFY2(sentences.size() == 1 && sentences.first().contains(u"(observed at "), qPrintable(sentences.join(u'\n')));
 }
 
 void EndedEvidenceTest::theHolderOfALockWithoutTtlMayBeWorking()
