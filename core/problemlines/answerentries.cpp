@@ -45,6 +45,8 @@ struct GroupNews {
     const ActivityRow* row = nullptr;
     const TracedCause* traced = nullptr;
     bool hasStandbys = false;
+    bool hasLead = false;
+    qint64 problemEndedMs = 0; ///< of its latest problem; wall clock
 
     [[nodiscard]] QString name() const { return ActivityRowText({}, { .group = group }).name(); }
     [[nodiscard]] bool has(ActivityNote::Kind kind) const
@@ -57,7 +59,9 @@ struct GroupNews {
     /// The standbys of a leader and the clients of a throttle are meant to wait.
     [[nodiscard]] bool isWaitedFor() const
     {
-        return trend && trend->waiting.sustainedFromMs != 0 && trend->role == LockRole::Mutex && !hasStandbys;
+        // A problem ends at once, but the trend learns of that only with its next sample.
+        return trend && trend->waiting.sustainedFromMs != 0 && trend->waiting.untilMs > problemEndedMs
+            && trend->role == LockRole::Mutex && !hasStandbys;
     }
     [[nodiscard]] bool hasSlowHolds() const { return trend && trend->slow.isOngoing() && !hasStandbys; }
     /// An earlier trace says nothing about the present slow holds.
@@ -156,7 +160,7 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
         return groupAnswer(AnswerRank::Slowdown, news, AnswerWords::tr("Slower than usual"), slowdownSentence(news));
     if (news.isWaitedFor())
         return groupAnswer(AnswerRank::Waiting, news, AnswerWords::tr("Clients wait"), waitingSentence(news));
-    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0) {
+    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead) {
         return groupAnswer(AnswerRank::Quiet, news, AnswerWords::tr("Quiet"),
             AnswerWords::tr("%1 has not been acquired since %2.")
                 .arg(news.name(), answerTimeText(news.row->group.quietSinceMs)));
@@ -209,6 +213,13 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
         newsOf(trend.place, trend.firstKey, trend.hasOtherKeys).trend = &trend;
     for (const ActivityRow& row : reading.activity.rows)
         newsOf(row.group.place, row.group.firstKey, row.group.hasOtherKeys).row = &row;
+    for (const OutlineRow& row : reading.outline.rows()) {
+        if (!indexes.contains(row.place))
+            continue;
+        GroupNews& news = all[indexes.value(row.place)];
+        news.hasLead = news.hasLead || row.lead;
+        news.problemEndedMs = std::max(news.problemEndedMs, row.problem ? row.problem->endedAtMs : 0);
+    }
 
     for (const GroupNews& news : all) {
         if (!explained.contains(news.group.place))
@@ -224,6 +235,10 @@ QString answerGapText(const AnswerReading& reading)
         const bool isUsual = spot.kind == BlindSpot::Kind::NotAssessed || spot.kind == BlindSpot::Kind::TraceNotRun;
         if (!spot.couldChangeAnswer || isUsual)
             continue;
+        if (const qint64 endMs = reading.causes.allTracedMs();
+            spot.kind == BlindSpot::Kind::TraceStopped && endMs != 0 && !reading.hidesNames && !reading.isTracing)
+            return AnswerWords::tr("The trace that ended at %1 may have missed problems: %2.")
+                .arg(answerTimeText(endMs), spot.message);
         return reading.hidesNames ? AnswerWords::tr("Problems may be missed.")
                                   : AnswerWords::tr("Problems may be missed: %1.").arg(spot.message);
     }

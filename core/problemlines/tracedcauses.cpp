@@ -22,10 +22,10 @@ bool provesNoWaits(const ContentionGroup& group, const Contention& all)
     return sawBusyKey && group.cause == ContentionCause::None && !group.hasProblem && !hasUnexplainedWaits(group, all);
 }
 
-bool isAboutSlowHolds(const TracedCause& traced)
+bool isAboutSlowHolds(const ContentionGroup& group)
 {
     using enum ContentionCause;
-    const ContentionCause cause = traced.group.cause;
+    const ContentionCause cause = group.cause;
     return cause == SlowClient || cause == SlowKey || cause == SlowHolds;
 }
 
@@ -53,7 +53,7 @@ bool doLiveHoldsShow(const TracedCause& traced, const ActivityLog::Latest& live)
 void followSlowCause(TracedCause& traced, const LockTrends& trends)
 {
     using enum TracedCause::State;
-    if (!isAboutSlowHolds(traced) || (traced.state != Dated && traced.state != Live))
+    if (!isAboutSlowHolds(traced.group) || (traced.state != Dated && traced.state != Live))
         return;
 
     const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
@@ -66,6 +66,43 @@ void followSlowCause(TracedCause& traced, const LockTrends& trends)
     } else if (traced.confirmedMs != traced.endMs || live.sums.lengths.count() >= leastComparedHolds) {
         traced.state = Over;
     }
+}
+
+/// The figures of a trace cover all of its time, so they still show a trouble that has ended since it began.
+void followRunningCause(TracedCause& traced, const LockTrends& trends)
+{
+    constexpr qint64 recentSpanMs = 20'000;
+    const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
+    const ActivityLog::Latest recent = log.latest(traced.place(), recentSpanMs);
+    const ActivityLog::Latest live = log.latest(traced.place(), liveHoldsMs);
+
+    // The watch does not list every key that a trace sees.
+    if (traced.state != TracedCause::State::Tracing || !trends.areHoldsTimed() || live.sums.keys.leastMs() <= 0)
+        return;
+
+    const double busy = recent.sums.keys.leastMs() / double(std::max(recent.observedMs, recentSpanMs));
+    traced.peakBusy = std::max(traced.peakBusy, busy);
+    const bool hasBecomeFree = 2 * traced.peakBusy > 1 && 2 * busy < traced.peakBusy;
+
+    // A slow hold has no length until it ends.
+    const bool isOver
+        = isAboutSlowHolds(traced.group) ? 2 * busy <= 1 && !doLiveHoldsShow(traced, live) : hasBecomeFree;
+    traced.hasEased = hasBecomeFree || isOver;
+    if (isOver)
+        traced.state = TracedCause::State::Over;
+}
+
+/// Once a trouble has eased, a different cause of the same trace would describe the mean of two phases.
+std::optional<TracedCause> easedCauseOf(const TracedCause& earlier, const ContentionGroup& group, bool isFinal)
+{
+    using enum TracedCause::State;
+    if (!earlier.hasEased || (earlier.state != Over && isAboutSlowHolds(group)))
+        return {};
+
+    TracedCause kept = earlier;
+    if (!isFinal || earlier.state == Tracing)
+        kept.state = isFinal ? Dated : Tracing;
+    return kept;
 }
 
 } // namespace
@@ -86,23 +123,28 @@ void TracedCauses::take(const TraceReport& trace, const std::optional<QByteArray
     const bool isTooEarly = !trace.isFinal && trace.durationMs < shortestTellingTraceMs;
     const Contention explained = explainedContention(trace, report);
     for (const ContentionGroup& group : explained.groups) {
-        const bool hasCause = !isTooEarly && isLeadingCause(group, explained);
+        // The start of a live trace shifts a little from report to report.
+        const auto same = std::ranges::find(before, LockPlace(group.database, group.pattern), &TracedCause::place);
+        const bool isSameTrace = same != before.end() && same->endMs - trace.startedMs > shortestTellingTraceMs / 2;
+        const std::optional<TracedCause> eased = isSameTrace ? easedCauseOf(*same, group, trace.isFinal) : std::nullopt;
+
+        const bool hasCause = eased || (!isTooEarly && isLeadingCause(group, explained));
         if (!hasCause && !(trace.isFinal && provesNoWaits(group, explained)))
             continue;
 
         const TracedCause::State stateOfCause = trace.isFinal ? Dated : Tracing;
         TracedCause traced { hasCause ? stateOfCause : NoWaits, group, trace.startedMs, endMs, endMs };
         traced.group.timeline = {};
+        traced.peakBusy = isSameTrace ? same->peakBusy : 0;
 
         // A final report comes again with new host names, which must not revive its causes.
-        const auto same = std::ranges::find(before, traced.place(), &TracedCause::place);
         if (same != before.end() && same->endMs == endMs && same->state != Tracing) {
             traced.state = same->state;
             traced.confirmedMs = same->confirmedMs;
         }
 
         m_causes.removeIf([&traced](const TracedCause& earlier) { return earlier.place() == traced.place(); });
-        m_causes += traced;
+        m_causes += eased.value_or(traced);
     }
 }
 
@@ -111,8 +153,10 @@ void TracedCauses::follow(const LockTrends& trends)
     const qint64 oldestMs = trends.log(ActivityPeriod::TwoMinutes).endMs() - threshold::mistakeLifetime.count();
     m_causes.removeIf([oldestMs](const TracedCause& traced) { return traced.confirmedMs < oldestMs; });
 
-    for (TracedCause& traced : m_causes)
+    for (TracedCause& traced : m_causes) {
+        followRunningCause(traced, trends);
         followSlowCause(traced, trends);
+    }
 }
 
 } // namespace lockscope

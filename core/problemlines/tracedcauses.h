@@ -13,7 +13,7 @@ struct TracedCause {
         Tracing, ///< the trace is still running
         Dated, ///< the live holds cannot tell whether the cause lasts
         Live, ///< the live holds still show the slow holds
-        Over, ///< they no longer do
+        Over, ///< they no longer do, or the trouble has eased during the trace
     };
 
     State state = State::NoWaits;
@@ -21,6 +21,8 @@ struct TracedCause {
     qint64 startedMs = 0; ///< of the trace, like the next
     qint64 endMs = 0;
     qint64 confirmedMs = 0; ///< `endMs`, or the later time at which the live holds last showed the cause
+    double peakBusy = 0; ///< the highest share of time for which the live holds held the busiest key during the trace
+    bool hasEased = false; ///< the live holds no longer showed the trouble while the trace ran
 
     [[nodiscard]] LockPlace place() const { return { group.database, group.pattern }; }
 };

@@ -88,6 +88,18 @@ void WaitingSpell::addCount(qint64 counted, qint64 listed, bool wasMostlyHeld, q
         sustainedFromMs = wallMs - 1000 * (qint64(std::bit_width(withWaiters)) - 1);
 }
 
+void WaitingSpell::endHold(qint64 heldMs, qint64 wallMs)
+{
+    constexpr qint64 countedSpanMs = 20'000;
+    // The list of held locks and the events can show the same end in different seconds.
+    if (4 * heldMs < 3 * countedSpanMs || wallMs - longHoldEndMs < heldMs / 2)
+        return;
+
+    // Where one long hold follows another, the waiting belongs to the lock, and would return with each of them.
+    if (wallMs - heldMs - std::exchange(longHoldEndMs, wallMs) > countedSpanMs)
+        *this = { .clients = clients, .fromMs = fromMs, .untilMs = untilMs, .longHoldEndMs = wallMs };
+}
+
 qint64 WaitingSpell::clientsAt(qint64 wallMs) const
 {
     return wallMs >= fromMs && wallMs - untilMs <= waiterCountLastsMs ? clients : 0;

@@ -39,10 +39,13 @@ struct WaitingSpell {
     quint32 withWaiters = 0;
     quint32 withoutWaiters = ~0U;
     qint64 countedMs = 0; ///< when the library's waiters were last counted
+    qint64 longHoldEndMs = 0; ///< of the latest hold that was long enough to make the waiting sustained
 
     /// Call it once a second. `counted` is as GroupActivity::waiting, and `listed` as GroupHolds::waiting. A second in
     /// which the lock was mostly free counts as one without waiters, because they are counted only during holds.
     void addCount(qint64 counted, qint64 listed, bool wasMostlyHeld, qint64 wallMs);
+    /// A hold has ended. If it alone made the waiting sustained, that waiting ends with it.
+    void endHold(qint64 heldMs, qint64 wallMs);
     /// Call it in the order of `startMs`. A count of 0 does not end the spell.
     void see(qint64 count, qint64 startMs, qint64 endMs);
     /// 0 means unknown. Waiters are counted only while a lock is held, so a count lasts for some seconds.

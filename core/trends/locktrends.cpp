@@ -191,8 +191,12 @@ void LockTrends::sample(const TrendReading& reading)
 
         addSeconds(next.rhythm, now.sums.acquisitions);
         next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
-        next.waiting = continuedWaiting(group.waiting, now, elapsed);
-        next.slow = next.role == LockRole::Mutex && !reading.isPolling ? group.slow : SlowSpell();
+        next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
+        next.waiting = continuedWaiting(group, now, elapsed);
+        if (next.role == LockRole::Mutex && !reading.isPolling) {
+            next.slow = group.slow;
+            next.longHolds = next.hasOtherKeys ? LongHoldRun() : group.longHolds;
+        }
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
@@ -211,18 +215,22 @@ void LockTrends::sample(const TrendReading& reading)
     m_totals.erase(m_totals.begin(), m_totals.end() - std::min(qsizetype(m_totals.size()), mostSeconds));
 }
 
-WaitingSpell LockTrends::continuedWaiting(WaitingSpell spell, const Current& now, qint64 seconds) const
+WaitingSpell LockTrends::continuedWaiting(const GroupTrend& before, const Current& now, qint64 seconds) const
 {
+    WaitingSpell spell = before.waiting;
     if (!m_isObserved)
         return { spell.clients, spell.fromMs, spell.untilMs };
 
     // The time of an unchanged hold can arrive with a later sample.
     const GroupHolds& holds = now.group.holds;
-    const bool isStillHeld = holds.held > 0 && !now.sums.hasEvents();
-    const bool wasMostlyHeld = isStillHeld || 2 * now.sums.keys.leastMs() > double(seconds * 1000);
+    const bool wasMostlyHeld = now.isStillHeld() || 2 * now.sums.keys.leastMs() > double(seconds * 1000);
 
     spell.see(std::max(now.waiting, holds.waiting), m_endMs, m_endMs);
     spell.addCount(now.waiting, holds.waiting, wasMostlyHeld, m_endMs);
+
+    // A hold that began before the watch has no length.
+    if (now.sums.endings > 0 || holds.held == 0)
+        spell.endHold(std::max(now.sums.lengths.longestMs(), before.unchangedMs), m_endMs);
     return spell;
 }
 
@@ -248,8 +256,12 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
 
         const bool isOneMutex = trend.role == LockRole::Mutex && !trend.place.second.isEmpty();
         const bool hasNewHolds = m_areHoldsTimed && isOneMutex && sums.lengths.count() > 0;
-        if (hasNewHolds || trend.slow.isOngoing())
-            trend.slow.follow(log(ActivityPeriod::TwoMinutes), trend.place);
+        if (hasNewHolds)
+            trend.longHolds.add(sums, trend.slow.isOngoing());
+
+        const bool isLongAgain = m_areHoldsTimed && trend.longHolds.isContinuedBy(trend.unchangedMs);
+        if (hasNewHolds || isLongAgain || trend.slow.isOngoing())
+            trend.slow.follow(log(ActivityPeriod::TwoMinutes), trend.place, trend.longHolds, isLongAgain);
     }
 }
 

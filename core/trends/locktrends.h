@@ -27,6 +27,8 @@ struct GroupTrend {
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
     WaitingSpell waiting {};
     SlowSpell slow {}; ///< only of a mutex
+    LongHoldRun longHolds {}; ///< likewise, and only of a single key
+    qint64 unchangedMs = 0; ///< for which a lock has been held while no hold began or ended
 
     /// The pattern, or the key if the group has had only one.
     [[nodiscard]] const QByteArray& name() const
@@ -97,12 +99,14 @@ private:
         GroupTrend group {}; ///< without its rhythm
         GroupSums sums {}; ///< since the previous sample
         qint64 waiting = -1; ///< as GroupActivity::waiting
+
+        [[nodiscard]] bool isStillHeld() const { return group.holds.held > 0 && !sums.hasEvents(); }
     };
     [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
     void placeGroups(QHash<LockPlace, Current>& current);
     void removeGroup(const LockPlace& place, const LockPlace& heir);
     void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
-    [[nodiscard]] WaitingSpell continuedWaiting(WaitingSpell spell, const Current& now, qint64 seconds) const;
+    [[nodiscard]] WaitingSpell continuedWaiting(const GroupTrend& before, const Current& now, qint64 seconds) const;
 
     std::vector<GroupTrend> m_groups;
     GroupActivities m_unsampled; // of readings that came too early for a sample

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
+#include <utility>
 
 namespace lockscope {
 
@@ -97,9 +99,42 @@ qint64 firstSlowHoldMs(const SlowSpell& spell, const ActivityLog& log, const Loc
 
 bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, otherMs) > 2 * std::min(oneMs, otherMs); }
 
+/// No hold is long until enough usual ones are known.
+qint64 leastLongHoldMs(const HoldLengths& usual)
+{
+    constexpr qint64 leastUsualHolds = 6;
+    // A Slowdown sees enough of shorter holds within half a minute.
+    constexpr qint64 shortestLongHoldMs = 4000;
+    if (usual.count() < leastUsualHolds)
+        return std::numeric_limits<qint32>::max();
+
+    // The longest hold is left out, so that one hung worker does not hide a slow one.
+    const int percent = int(std::min<qint64>(100 * (usual.count() - 1) / usual.count(), 98));
+    return std::max(slowHoldMs(usual.percentileMs(percent)), shortestLongHoldMs);
+}
+
 } // namespace
 
-void SlowSpell::follow(const ActivityLog& log, const LockPlace& place)
+void LongHoldRun::add(const HoldSums& ended, bool isNoted)
+{
+    // Like a Slowdown, a run becomes the usual after two hours.
+    constexpr qint64 longestRunMs = 2 * 3'600'000LL;
+
+    // An estimated length may be that of several holds.
+    if (!ended.isEstimated() && ended.lengths.below(leastLongHoldMs(usual)).count() == 0) {
+        holds.add(ended.lengths);
+    } else {
+        usual.add(ended.lengths);
+        usual.add(isNoted ? HoldLengths() : holds);
+        holds = {};
+    }
+    if (holds.count() > 1 && holds.totalMs() > longestRunMs)
+        usual = std::exchange(holds, {});
+}
+
+bool LongHoldRun::isContinuedBy(qint64 heldMs) const { return holds.count() > 0 && heldMs >= leastLongHoldMs(usual); }
+
+void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued)
 {
     const ActivityLog::Latest recent = log.latest(place, busyShareSpanMs);
     const double busy = recent.sums.keys.leastMs() / double(std::max(recent.observedMs, shortestBusyShareSpanMs));
@@ -108,9 +143,13 @@ void SlowSpell::follow(const ActivityLog& log, const LockPlace& place)
         return;
 
     const GroupSums live = log.latest(place, liveHoldsMs).sums;
-    const SlowHolds slow = isMostlyHeld ? dominantSlowHoldsOf(live) : SlowHolds();
-    if (slow.count == 0 || !doHoldKindsAlternate(slow, live.lengths, log, place)) {
-        if (isOngoing() && !doesSlowSpellLast(*this, live.lengths, busy))
+    const bool isRunSlow = isMostlyHeld && isRunContinued && !isOngoing();
+    const SlowHolds slow = isRunSlow ? SlowHolds { run.holds.count(), run.holds.medianMs(), run.usual.medianMs() }
+        : isMostlyHeld               ? dominantSlowHoldsOf(live)
+                                     : SlowHolds();
+    if (!isRunSlow && (slow.count == 0 || !doHoldKindsAlternate(slow, live.lengths, log, place))) {
+        const bool doesRunLast = run.holds.count() > 0 && 3 * busy >= 1;
+        if (isOngoing() && !doesRunLast && !doesSlowSpellLast(*this, live.lengths, busy))
             endedMs = log.endMs();
     } else if (!isOngoing()) {
         *this = { .slowMs = slow.slowMs, .usualMs = slow.usualMs };

@@ -8,9 +8,21 @@ namespace lockscope {
 /// The live holds are those that ended within this time.
 inline constexpr qint64 liveHoldsMs = 45'000;
 
+/// The latest holds of a lock, if each took seconds, and far longer than the earlier ones. Such holds leave no room for
+/// usual ones between them, and a Slowdown would need minutes to see enough of them. A value.
+struct LongHoldRun {
+    HoldLengths usual {};
+    HoldLengths holds {}; ///< empty if the latest hold was usual
+
+    /// Adds the holds that have just ended. A run that `isNoted` by a SlowSpell is not learned as usual when it ends.
+    void add(const HoldSums& ended, bool isNoted);
+    /// Whether the run has a hold, and a current hold of this age belongs to it too.
+    [[nodiscard]] bool isContinuedBy(qint64 heldMs) const;
+};
+
 /// The latest time in which the busiest key of a group was mostly held, and mostly by a few far longer holds. Unlike a
-/// Slowdown, it needs no earlier holds for comparison. It is a note, and never a problem. A value; times are wall
-/// clock.
+/// Slowdown, it needs no earlier holds for comparison if both kinds alternate. It is a note, and never a problem. A
+/// value; times are wall clock.
 struct SlowSpell {
     qint64 fromMs = 0; ///< the end of its first slow hold; 0 if there was no spell
     qint64 endedMs = 0; ///< 0 while it lasts
@@ -19,8 +31,9 @@ struct SlowSpell {
     qint64 usualMs = 0;
 
     [[nodiscard]] bool isOngoing() const { return fromMs != 0 && endedMs == 0; }
-    /// Call it after each addition to `log`, which must have the shortest period.
-    void follow(const ActivityLog& log, const LockPlace& place);
+    /// Call it after each addition to `log`, which must have the shortest period. `isRunContinued` is as
+    /// LongHoldRun::isContinuedBy(), for the current hold.
+    void follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued);
 };
 
 } // namespace lockscope

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <cmath>
+#include <functional>
 
 using namespace Qt::StringLiterals;
 
@@ -49,12 +50,24 @@ public:
         return seconds;
     }
     /// Returns the time of its end, as the line writes it.
-    QString trace(int seconds, bool isOfOneKey = false)
+    QString trace(int seconds, bool isOfOneKey = false, const std::function<void(int)>& eachSecond = {})
     {
         m_capture = std::make_unique<TracedCapture>();
         m_isHoldTraced = false;
         const qint64 startMs = shop.wallMs;
-        run(seconds);
+        for (int second = 1; second <= seconds; ++second) {
+            run(1);
+            if (!eachSecond)
+                continue;
+
+            TraceReport live = m_capture->report();
+            live.isFinal = false;
+            live.startedMs = startMs + second % 3;
+            live.durationMs = shop.wallMs - startMs;
+            causes.take(live, std::nullopt, shop.report);
+            causes.follow(shop.trends);
+            eachSecond(second);
+        }
 
         TraceReport report = std::exchange(m_capture, nullptr)->report();
         report.isFinal = true;
@@ -66,6 +79,10 @@ public:
         latestTrace = report;
         return clockText(shop.wallMs);
     }
+
+    /// Ends the current hold now.
+    void endHold() { m_heldUntilMs = m_nowMs; }
+    void updateOutline() { m_outline.update({ shop.report, shop.trends.groups(), LockRows() }); }
 
     [[nodiscard]] QList<AnswerEntry> entries() const
     {
@@ -234,6 +251,15 @@ private Q_SLOTS:
     void aSlowCauseLeadsWhileTheHoldsShowIt();
     void anotherCauseStaysDatedForAQuarterHour();
     void theNextTraceReplacesACause();
+    void waitingEndsWithItsHungHold();
+    void waitingOutlastsEvenlyLongHolds();
+    void aSlowPeriodicTaskLeadsAndLeaves_data();
+    void aSlowPeriodicTaskLeadsAndLeaves();
+    void aHealthyPeriodicTaskGetsNoNote();
+    void aRunningTraceDoesNotOutlastTheTrouble_data();
+    void aRunningTraceDoesNotOutlastTheTrouble();
+    void aStoppedWorkerIsListedOnce();
+    void aStoppedTraceIsDated();
     void theGoodAnswerHasNoCounter();
     void endedProblemsAreNotCounted();
 };
@@ -545,6 +571,136 @@ void WaitingLineTest::theNextTraceReplacesACause()
         QCOMPARE(stage.entries().size(), 1);
         QVERIFY2(stage.line().isAllClear, qPrintable(stage.line().sentence));
     }
+}
+
+void WaitingLineTest::waitingEndsWithItsHungHold()
+{
+    LineStage stage(healthyLineWorkers());
+    for (int hang = 0; hang < 2; ++hang) {
+        stage.run(60);
+        stage.workers[0].holdMs = 600'000;
+        stage.run(40);
+        QCOMPARE(stage.line().title, u"Clients wait"_s);
+
+        stage.workers[0].holdMs = 40;
+        stage.endHold();
+        stage.texts.clear();
+        stage.run(60);
+        QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+    }
+}
+
+void WaitingLineTest::waitingOutlastsEvenlyLongHolds()
+{
+    LineStage stage({ { 25'000, 50 }, { 25'000, 50 } });
+    stage.run(50);
+    stage.texts.clear();
+    stage.run(300);
+    QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Clients wait", qPrintable(stage.texts.join(u'\n')));
+}
+
+void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves_data()
+{
+    QTest::addColumn<qint64>("slowMs");
+    for (const int seconds : { 7, 12, 20 })
+        QTest::addRow("%d s", seconds) << seconds * qint64(1000);
+}
+
+void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves()
+{
+    QFETCH(const qint64, slowMs);
+    LineStage stage({ { 1200 } }, false);
+    stage.periodMs = 5000;
+    stage.spread = 0.02;
+    stage.run(59);
+
+    for (int round = 0; round < 2; ++round) {
+        stage.workers[0].holdMs = slowMs;
+        QVERIFY2(stage.secondsUntil(u"Slow holds"_s, 35) <= 35, qPrintable(stage.texts.join(u'\n')));
+        stage.texts.clear();
+        stage.run(300);
+        QVERIFY2(stage.texts.size() == 1 && stage.line().offersDiagnose, qPrintable(stage.texts.join(u'\n')));
+
+        stage.workers[0].holdMs = 1200;
+        stage.endHold();
+        stage.run(55);
+        stage.texts.clear();
+        stage.run(120);
+        QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+    }
+}
+
+void WaitingLineTest::aHealthyPeriodicTaskGetsNoNote()
+{
+    // Every twelfth run takes 12 s. A task that has always taken that long is no news either.
+    for (const qint64 usualMs : { 1200, 12'000 }) {
+        LineStage stage({ { usualMs } }, false);
+        stage.periodMs = 5000;
+        for (int run = 1; run <= 120; ++run) {
+            stage.workers[0].holdMs = run % 12 == 0 ? 12'000 : usualMs;
+            stage.run(5);
+        }
+        QCOMPARE(stage.shop.trends.groups().front().slow.fromMs, 0);
+    }
+}
+
+void WaitingLineTest::aRunningTraceDoesNotOutlastTheTrouble_data()
+{
+    QTest::addColumn<QList<LineWorker>>("workers");
+    QTest::addColumn<bool>("isFixed");
+    for (const bool isFixed : { true, false }) {
+        const char* ending = isFixed ? "fixed" : "lasting";
+        QTest::addRow("a slow worker, %s", ending) << QList<LineWorker> { {}, {}, { 3000, 100 } } << isFixed;
+        QTest::addRow("saturation, %s", ending) << saturatingLineWorkers() << isFixed;
+    }
+}
+
+void WaitingLineTest::aRunningTraceDoesNotOutlastTheTrouble()
+{
+    QFETCH(const QList<LineWorker>, workers);
+    QFETCH(const bool, isFixed);
+    LineStage stage(workers, false);
+    stage.run(30);
+
+    QList<AnswerNote> lines { {} }; // by second
+    stage.trace(90, false, [&](int second) {
+        lines += stage.line();
+        if (isFixed && second == 30)
+            stage.workers = healthyLineWorkers();
+    });
+
+    QCOMPARE(lines.at(30).title, u"Clients wait"_s);
+    for (int second = 80; second <= 90; ++second)
+        QVERIFY2(lines.at(second).isTrouble != isFixed, qPrintable(lines.at(second).sentence));
+    QVERIFY2(stage.line().isAllClear == isFixed, qPrintable(stage.line().sentence));
+    QCOMPARE(stage.entries().constLast().rank == AnswerRank::Past, isFixed);
+}
+
+void WaitingLineTest::aStoppedWorkerIsListedOnce()
+{
+    LineStage stage({ { 40, 900 } }, false);
+    stage.run(30);
+    stage.workers[0].pauseMs = 600'000;
+    stage.run(30);
+    QCOMPARE(stage.entries().constFirst().rank, AnswerRank::Quiet);
+
+    GroupSummary& lead = stage.shop.report.groups.emplace_back();
+    lead.glob = stage.key;
+    lead.result = GroupResult::Unverified;
+    lead.lead.cause = LeadCause::Overdue;
+    stage.updateOutline();
+    QCOMPARE(stage.entries().size(), 1);
+    QCOMPARE(stage.entries().constFirst().rank, AnswerRank::Lead);
+}
+
+void WaitingLineTest::aStoppedTraceIsDated()
+{
+    LineStage stage(healthyLineWorkers());
+    const QString time = stage.trace(8);
+    stage.shop.report.coverage.add({ BlindSpot::Kind::TraceStopped, u"The trace was canceled"_s });
+    stage.run(60);
+    QVERIFY2(stage.line().sentence.endsWith(time + u" may have missed problems: The trace was canceled."_s),
+        qPrintable(stage.line().sentence));
 }
 
 void WaitingLineTest::theGoodAnswerHasNoCounter()
