@@ -60,7 +60,7 @@ struct GroupNews {
     [[nodiscard]] bool isWaitedFor() const
     {
         // A problem ends at once, but the trend learns of that only with its next sample.
-        return trend && trend->waiting.sustainedFromMs != 0 && trend->waiting.untilMs > problemEndedMs
+        return trend && trend->waiting.sustainedFromMs != 0 && trend->waiting.untilMs >= problemEndedMs
             && trend->role == LockRole::Mutex && !hasStandbys;
     }
     [[nodiscard]] bool hasSlowHolds() const { return trend && trend->slow.isOngoing() && !hasStandbys; }

@@ -329,15 +329,15 @@ void EndedEvidenceTest::refusedClientsAreNotCalledWaiters()
 void EndedEvidenceTest::aYoungTraceKeepsWhatTheWatchSaw()
 {
     // The trace begins in every phase of a task that skips its run.
-    for (Milliseconds watched = 40s; watched < 45s; watched += 1s) {
-        Site site({ "key=lock:sync", "key=lock:sync start=1s pause=5s" });
+    for (Milliseconds watched = 35s; watched < 40s; watched += 1s) {
+        Site site({ "key=lock:sync start=0s", "key=lock:sync start=1s pause=5s" });
         Window window(site);
         window.watchFor(watched);
         QCOMPARE(window.window().counts().current, 1);
 
         QStringList demoted;
         window.followWindow([&demoted](const ProblemReport& report) {
-            if (report.counts().current != 1 || urgencyOf(report.problems.front()) != Urgency::Blocking)
+            if (report.counts().current != 1 || report.problems.front().rule != Rule::NoHandover)
                 demoted += presentOf(report);
         });
         window.traceFor(12s);
