@@ -37,7 +37,7 @@ QString withLatestExpiryText(const QString& phrase, const Problem& problem)
     const bool isAloneInGroup = key.isEmpty() || groupPatternOf(key) == key;
     const QString text = isAloneInGroup ? ProblemText::tr("%1; latest expiry at %2")
                                         : ProblemText::tr("%1; latest expiry in its lock group at %2");
-    return text.arg(phrase, wallTimeText(problem.values.lastSeenMs).section(u'.', 0, -2));
+    return text.arg(phrase, wallSecondText(problem.values.lastSeenMs));
 }
 
 /// Empty unless the problem has values that its rule's phrase would omit.
@@ -79,7 +79,7 @@ QString phraseOfProblem(const Problem& problem)
         return rememberedPhrase(problem);
     if (rules::isExpiredPredecessor(problem)) {
         return ProblemText::tr("an earlier hold expired at %1 instead of being released")
-            .arg(wallTimeText(problem.endedAtMs).section(u'.', 0, -2));
+            .arg(wallSecondText(problem.endedAtMs));
     }
     if (problem.rule == Rule::DroppedByServer)
         return lossText(problem.values.loss);

@@ -14,5 +14,7 @@ namespace lockscope {
 [[nodiscard]] QString wholeSecondsText(Milliseconds duration);
 /// `14:03:07.123` in local time, with the date unless it is today; ms since the epoch.
 [[nodiscard]] QString wallTimeText(qint64 msSinceEpoch);
+/// The same without the milliseconds.
+[[nodiscard]] inline QString wallSecondText(qint64 ms) { return wallTimeText(ms).section(u'.', 0, -2); }
 
 } // namespace lockscope

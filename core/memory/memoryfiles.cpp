@@ -350,8 +350,7 @@ void MemoryReader::readGroups(const Source& source)
 /// `isExpected`: a recorder should be running now.
 void MemoryReader::addRecordedGaps(const LockHistory& history, const Source& source, bool isExpected)
 {
-    const auto timeText
-        = [&](qint64 atMs) { return wallTimeText(std::max(atMs - source.offsetMs, m_sinceMs)).section(u'.', 0, -2); };
+    const auto timeText = [&](qint64 atMs) { return wallSecondText(std::max(atMs - source.offsetMs, m_sinceMs)); };
     const bool isRequested = m_query.sinceMs.has_value();
     const RecordedGap* lastClosed = nullptr;
     for (const RecordedGap& gap : history.gaps) {

@@ -29,8 +29,6 @@ AnswerRank answerRankOf(const OutlineRow& row)
     return row.problem && row.problem->hasEnded() ? AnswerRank::Past : AnswerRank::Lead;
 }
 
-QString answerTimeText(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
-
 /// Reentrant locks are hashes, whose token names a thread.
 bool repeatsItsTokens(FamilyId id)
 {
@@ -104,20 +102,20 @@ AnswerEntry groupAnswer(AnswerRank rank, const GroupNews& news, const QString& t
 QString waitingSentence(const GroupNews& news)
 {
     return AnswerWords::tr("Clients have been waiting for %1 since %2.")
-        .arg(news.name(), answerTimeText(news.trend->waiting.sustainedFromMs));
+        .arg(news.name(), wallSecondText(news.trend->waiting.sustainedFromMs));
 }
 
 /// Without the figures of Activity, which change with every hold.
 QString slowdownSentence(const GroupNews& news)
 {
     const QString sentence = AnswerWords::tr("Holds of %1 have been slower than usual since %2.")
-                                 .arg(news.name(), answerTimeText(news.row->slowdown.value_or(Slowdown()).fromMs));
+                                 .arg(news.name(), wallSecondText(news.row->slowdown.value_or(Slowdown()).fromMs));
     return news.isWaitedFor() ? QString(sentence + u' ' + waitingSentence(news)) : sentence;
 }
 
 QString pastCauseSentence(const AnswerReading& reading, const GroupNews& news)
 {
-    const QString time = answerTimeText(news.traced->endMs);
+    const QString time = wallSecondText(news.traced->endMs);
     return reading.hidesNames
         ? AnswerWords::tr("At %1, a trace found why clients waited for %2.").arg(time, news.name())
         : pastContentionHeadline(news.traced->group, time);
@@ -163,7 +161,7 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
     if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead) {
         return groupAnswer(AnswerRank::Quiet, news, AnswerWords::tr("Quiet"),
             AnswerWords::tr("%1 has not been acquired since %2.")
-                .arg(news.name(), answerTimeText(news.row->group.quietSinceMs)));
+                .arg(news.name(), wallSecondText(news.row->group.quietSinceMs)));
     }
     return {};
 }
@@ -238,7 +236,7 @@ QString answerGapText(const AnswerReading& reading)
         if (const qint64 endMs = reading.causes.allTracedMs();
             spot.kind == BlindSpot::Kind::TraceStopped && endMs != 0 && !reading.hidesNames && !reading.isTracing)
             return AnswerWords::tr("The trace that ended at %1 may have missed problems: %2.")
-                .arg(answerTimeText(endMs), spot.message);
+                .arg(wallSecondText(endMs), spot.message);
         return reading.hidesNames ? AnswerWords::tr("Problems may be missed.")
                                   : AnswerWords::tr("Problems may be missed: %1.").arg(spot.message);
     }
@@ -288,7 +286,7 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
     const qint64 tracedMs = reading.causes.allTracedMs();
     QString sentence = tracedMs == 0
         ? QString()
-        : AnswerWords::tr("All locks were last traced at %1.").arg(answerTimeText(tracedMs));
+        : AnswerWords::tr("All locks were last traced at %1.").arg(wallSecondText(tracedMs));
     if (reading.mayBeWrongDatabase)
         sentence = QString(sentence + u' ' + AnswerWords::tr("Only the default database was checked.")).trimmed();
     return statusEntry(

@@ -59,7 +59,7 @@ QString datedProblemPhrase(const Problem& problem, const ProblemReport* report)
     const qint64 seenMs
         = report->takenAtMs - std::chrono::round<Milliseconds>(report->takenAt - verdict.finding->seenAt).count();
     return problemPhraseOf(problem).replace(withEvidenceAge({}, verdict),
-        ProblemCellText::tr("%1 (observed at %2)").arg(QString(), wallTimeText(seenMs).section(u'.', 0, -2)));
+        ProblemCellText::tr("%1 (observed at %2)").arg(QString(), wallSecondText(seenMs)));
 }
 
 QString problemRowSentence(const Problem& problem, const ProblemReport* report)

@@ -85,8 +85,7 @@ QString tallySentence(const ProblemTally& tally)
     if (tally.state == State::Checking)
         sentences += TallyText::tr("Checking…");
     else if (tally.quietSinceMs != 0)
-        sentences += TallyText::tr("No lock has been acquired since %1.")
-                         .arg(wallTimeText(tally.quietSinceMs).section(u'.', 0, -2));
+        sentences += TallyText::tr("No lock has been acquired since %1.").arg(wallSecondText(tally.quietSinceMs));
     else if (tally.problems == 0 && tally.groups.unverified > 0)
         sentences += unverifiedText(tally.groups);
     else if (tally.problems == 0 && tally.all.past() > 0)

@@ -33,8 +33,7 @@ QString acquisitionRateText(std::optional<double> perSecond)
 
 QString quietSinceText(qint64 wallMs)
 {
-    return wallMs == 0 ? QString()
-                       : ActivityRowText::tr("Quiet since %1").arg(wallTimeText(wallMs).section(u'.', 0, -2));
+    return wallMs == 0 ? QString() : ActivityRowText::tr("Quiet since %1").arg(wallSecondText(wallMs));
 }
 
 QString ActivityRowText::length(qint64 ms)

@@ -5,9 +5,6 @@
 
 namespace lockscope {
 
-/// `14:03:07` in local time, with the date unless it is today.
-[[nodiscard]] inline QString wallSecondText(qint64 ms) { return wallTimeText(ms).section(u'.', 0, -2); }
-
 /// A period that the user has selected. Times are wall clock; both are 0 if none is selected.
 struct SelectedPeriod {
     qint64 fromMs = 0;

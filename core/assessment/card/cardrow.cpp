@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-QString rowClockText(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
-
 QString blockedClientsCell(const Problem& problem)
 {
     if (problem.waiters <= 0)
@@ -91,7 +89,7 @@ QString expiredHoldsCell(qint64 expired, qint64 ended)
 QString periodCell(const Problem& problem, const ProblemReport* report)
 {
     if (problem.hasEnded())
-        return CardWords::tr("until %1").arg(rowClockText(problem.endedAtMs));
+        return CardWords::tr("until %1").arg(wallSecondText(problem.endedAtMs));
 
     const bool countsExpiries = report && problem.kind == ProblemKind::LeaseTooShort && !problem.keys.isEmpty();
     const QByteArray pattern = countsExpiries ? groupPatternOf(problem.keys.first()) : QByteArray();
@@ -104,7 +102,7 @@ QString periodCell(const Problem& problem, const ProblemReport* report)
     if (problem.startedAtMs == 0)
         return {};
     const bool isOneEvent = problem.rule == Rule::DroppedByServer;
-    return (isOneEvent ? CardWords::tr("at %1") : CardWords::tr("since %1")).arg(rowClockText(problem.startedAtMs));
+    return (isOneEvent ? CardWords::tr("at %1") : CardWords::tr("since %1")).arg(wallSecondText(problem.startedAtMs));
 }
 
 QString heldRowCell(const CardValue& held)
@@ -137,9 +135,9 @@ CardRow leadRowOf(const Lead& lead, const LockCard& card)
     if (const CardValue& held = card.fact(CardFact::HeldFor); !held.text.isEmpty())
         return { card.reason, heldRowCell(held) };
     if (lead.stoppedGroups > 0)
-        return { CardWords::tr("stopped together"), CardWords::tr("at %1").arg(rowClockText(lead.commonStopMs)) };
+        return { CardWords::tr("stopped together"), CardWords::tr("at %1").arg(wallSecondText(lead.commonStopMs)) };
 
-    const QString last = lead.lastMs > 0 ? CardWords::tr("last at %1").arg(rowClockText(lead.lastMs)) : QString();
+    const QString last = lead.lastMs > 0 ? CardWords::tr("last at %1").arg(wallSecondText(lead.lastMs)) : QString();
     if (lead.cause == LeadCause::Expiries)
         return { expiredHoldsCell(lead.count, lead.total), last };
     if (lead.cause <= LeadCause::ErrorReplies)

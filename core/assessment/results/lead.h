@@ -63,7 +63,7 @@ struct Lead {
     /// Expiries: the holds that ended. ErrorReplies: the holds that expired. Open holds: the refusals of the first.
     qint64 total = 0;
     qint64 durationMs = 0; ///< the longest wait, the age of the first hold, or the time without an acquisition
-    qint64 usualMs = 0; ///< the usual hold or period, or the TTL of the expired holds; 0: unknown
+    qint64 usualMs = 0; ///< the usual hold or period, or the TTL of expired holds or of a sleep; 0: unknown
     qint64 ttlMs = -1; ///< what remains for the first hold; -1: no TTL
     qint64 lastMs = 0; ///< the latest occurrence, by the wall clock; 0: unknown
     QByteArray errorCode {}; ///< of the failed commands; for Expiries, of errors that may be unrelated

@@ -26,15 +26,13 @@ struct LeadWords {
 
 QString leadSpan(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
 
-QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
-
 QString withExpiryDetails(const QString& count, const Lead& lead)
 {
     QStringList facts { count };
     if (lead.usualMs > 0)
         facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
     if (lead.lastMs > 0)
-        facts += LeadWords::tr("Latest expiry: %1.").arg(leadTime(lead.lastMs));
+        facts += LeadWords::tr("Latest expiry: %1.").arg(wallSecondText(lead.lastMs));
     return facts.join(u' ');
 }
 
@@ -122,7 +120,7 @@ LeadText unbalancedLeadText(const Lead& lead)
         return { {},
             LeadWords::tr("At %1, a holder released this lock after %2, and at once acquired %3 again, which it had "
                           "held inside this lock. It then continued without this lock.")
-                .arg(leadTime(lead.lastMs), measuredLengthText(lead.durationMs), lead.name),
+                .arg(wallSecondText(lead.lastMs), measuredLengthText(lead.durationMs), lead.name),
             LeadWords::tr("The remaining work may need only the inner lock."),
             LeadWords::tr("Check whether a retry or an error handler releases the lock before its work has ended.") };
     }
@@ -151,12 +149,13 @@ LeadText unbalancedLeadText(const Lead& lead)
 QString stalledJobFact(const Lead& lead)
 {
     if (lead.cause == LeadCause::JobFailed)
-        return LeadWords::tr("A job lost its lock or lease while it ran, and failed at %1.").arg(leadTime(lead.lastMs));
+        return LeadWords::tr("A job lost its lock or lease while it ran, and failed at %1.")
+            .arg(wallSecondText(lead.lastMs));
     if (lead.cause == LeadCause::JobUnlocked)
         return LeadWords::tr("A job is listed as running, but its lock or lease has expired.");
     if (lead.cause == LeadCause::JobUnclaimed) {
         return LeadWords::tr("A job has held this lock since %1, but a worker later reported no running jobs.")
-            .arg(leadTime(lead.lastMs));
+            .arg(wallSecondText(lead.lastMs));
     }
     return LeadWords::tr("A job lost its lock or lease while it ran, and was queued again.");
 }
@@ -241,7 +240,7 @@ LeadText stoppedLeadText(const Lead& lead)
 {
     return { {},
         LeadWords::tr("This lock was acquired every %1 until %2, but has not been acquired for at least %3.")
-            .arg(durationText(Milliseconds(lead.usualMs)), leadTime(lead.lastMs), leadSpan(lead.durationMs)),
+            .arg(durationText(Milliseconds(lead.usualMs)), wallSecondText(lead.lastMs), leadSpan(lead.durationMs)),
         LeadWords::tr("The job may have been paused, or may have no work to do."),
         LeadWords::tr(
             "Check whether the job's process is running, and whether its threads wait inside that process.") };
@@ -284,7 +283,7 @@ LeadText commonStopText(const GroupSummary& group)
     return { LeadWords::tr("%1 lock groups").arg(lead.stoppedGroups),
         LeadWords::tr(
             "These groups stopped together at about %1, and have not been acquired since. They include %2, %3.")
-            .arg(leadTime(lead.commonStopMs), displayText(group.pattern), lead.otherStopped),
+            .arg(wallSecondText(lead.commonStopMs), displayText(group.pattern), lead.otherStopped),
         LeadWords::tr("The application may have been shut down on purpose."),
         LeadWords::tr("Check whether its workers are running, and whether they finished their last jobs.") };
 }
@@ -325,7 +324,7 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
                                           : openHoldLeadText(lead.lead, lead.keys.value(0));
     if (lead.lead.diagnosedMs > 0)
-        text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(leadTime(lead.lead.diagnosedMs));
+        text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(wallSecondText(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())
         text.decision += u' ' + ttlSettingAdvice(lead.lead.setting);
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());

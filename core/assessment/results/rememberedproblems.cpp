@@ -226,7 +226,7 @@ bool isExplainedByDeclaration(const Problem& remembered)
 
 QString resolvedPhrase(const Problem& problem)
 {
-    const QString time = wallTimeText(problem.endedAtMs).section(u'.', 0, -2);
+    const QString time = wallSecondText(problem.endedAtMs);
     if (problem.resolution == Resolution::HoldEnded)
         return rememberedEndingText(problem.ending).arg(time);
     if (problem.resolution == Resolution::NotSeen)
@@ -236,18 +236,17 @@ QString resolvedPhrase(const Problem& problem)
 
 QString rememberedPhrase(const Problem& problem)
 {
-    const auto timeOf = [](qint64 ms) { return wallTimeText(ms).section(u'.', 0, -2); };
     QStringList parts;
     if (problem.rule == Rule::DroppedByServer)
-        parts += RememberedText::tr("%1 at %2").arg(lossText(problem.values.loss), timeOf(problem.startedAtMs));
+        parts += RememberedText::tr("%1 at %2").arg(lossText(problem.values.loss), wallSecondText(problem.startedAtMs));
     else if (problem.rule == Rule::LeaderExpired && !problem.hasEnded())
         parts += RememberedText::tr("the leader's lock expired at %1; no successor seen")
-                     .arg(timeOf(problem.startedAtMs));
+                     .arg(wallSecondText(problem.startedAtMs));
     else if (problem.hasEnded())
         parts += resolvedPhrase(problem);
     else
         parts += RememberedText::tr("since %1, last confirmed at %2")
-                     .arg(timeOf(problem.startedAtMs), timeOf(problem.values.lastSeenMs));
+                     .arg(wallSecondText(problem.startedAtMs), wallSecondText(problem.values.lastSeenMs));
     if (!problem.values.alerts.isEmpty())
         parts += RememberedText::tr("alert: %1").arg(displayText(problem.values.alerts.join(u", ").toUtf8()));
     if (problem.verdict.isPresumed && !problem.hasEnded())

@@ -23,7 +23,7 @@ ListStatus listStatusWithoutConnection(const WatchStatus& status)
     if (status.gapSinceMs <= 0)
         return { ListStatus::Gap::Outdated, ListStatusText::tr("Outdated") };
 
-    const QString since = wallTimeText(status.gapSinceMs).section(u'.', 0, -2);
+    const QString since = wallSecondText(status.gapSinceMs);
     return { ListStatus::Gap::Outdated, ListStatusText::tr("Outdated since %1").arg(since) };
 }
 

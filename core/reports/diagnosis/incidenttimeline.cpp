@@ -206,7 +206,7 @@ void addAlertEvents(IncidentEvents& events, const Notice& alert, bool namesClien
 
     if (!alert.silenced)
         return;
-    const QString until = wallTimeText(alert.silenced->untilMs).section(u'.', 0, -2);
+    const QString until = wallSecondText(alert.silenced->untilMs);
     events.append({ alert.silenced->madeMs,
         namesClients ? TimelineWords::tr("The alert was silenced until %1. Reason: %2")
                            .arg(until, displayText(alert.silenced->reason.toUtf8(), longestTimelineReason))

@@ -555,7 +555,7 @@ void ChronicleWriter::tellMishapAfterTrace(const StoryEvent& proof)
     m_result.sentence = doubleRunText(later);
     if (m_result.sentence.isEmpty())
         tellLatestHold();
-    const QString time = wallTimeText(proof.atMs).section(u'.', 0, -2);
+    const QString time = wallSecondText(proof.atMs);
     m_result.sentence += u' '
         + (m_sources.hidesClients || proof.client.isEmpty() || proof.other.isEmpty()
                 ? ChronicleText::tr("Earlier, at %1, a trace saw two clients rely on %2 at the same time.")
@@ -590,9 +590,9 @@ bool ChronicleWriter::tellIncidentOrLead()
         if (m_focusMs < incident.startedMs || m_focusMs > std::max(incident.lastSeenMs, incident.endedMs))
             continue;
         m_toldUntilMs = std::max(incident.lastSeenMs, incident.endedMs);
-        m_result.sentence = ChronicleText::tr("%1, from %2 to %3.")
-                                .arg(pastIncidentTitle(incident), wallTimeText(incident.startedMs).section(u'.', 0, -2),
-                                    wallTimeText(m_toldUntilMs).section(u'.', 0, -2));
+        m_result.sentence
+            = ChronicleText::tr("%1, from %2 to %3.")
+                  .arg(pastIncidentTitle(incident), wallSecondText(incident.startedMs), wallSecondText(m_toldUntilMs));
         m_result.urgency = Urgency::Warning;
         return true;
     }

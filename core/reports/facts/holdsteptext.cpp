@@ -232,7 +232,7 @@ HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
     const bool isFound = excerpt->steps.constFirst().outcome == StepOutcome::AlreadyHeld;
     HoldStepTable table { .title
         = (isFound ? HoldStepWords::tr("The hold, as traced from %1") : HoldStepWords::tr("The hold at %1"))
-              .arg(wallTimeText(excerpt->sinceMs).section(u'.', 0, -2)),
+              .arg(wallSecondText(excerpt->sinceMs)),
         .notes = holdStepNotes(*excerpt),
         .usual = usualHoldText(sheet->activity->holds->usual),
         .showsMistake = std::ranges::any_of(excerpt->steps, &HoldStep::isMistake) };

@@ -2,8 +2,8 @@
 #include "common/widgets/messagestrip.h"
 
 #include "base/diagnosis.h"
+#include "base/durationtext.h"
 #include "base/errortext.h"
-#include "common/selectedperiod.h"
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/asidelayout.h"

@@ -39,9 +39,10 @@ void CliLeadsTest::subscribersNameTheirFairLock()
         = CliFixture::finish(*fixture.cli.start(QStringLiteral("diagnose payroll --yes --duration 8s").split(u' ')));
     const QString report = QString::fromUtf8(result.out);
     QCOMPARE(result.status, 0);
-    QVERIFY2(report.contains(QRegularExpression(QStringLiteral(R"(\n[12]\. .*payroll-plain\b)")))
-            && report.contains(QRegularExpression(QStringLiteral(R"(\n[12]\. .*payroll-sharded\b)")))
-            && !report.contains(u"\n3. ") && !report.contains(QLatin1StringView(fairThread)),
+    static const QRegularExpression plainLead(QStringLiteral(R"(\n[12]\. .*payroll-plain\b)"));
+    static const QRegularExpression shardedLead(QStringLiteral(R"(\n[12]\. .*payroll-sharded\b)"));
+    QVERIFY2(report.contains(plainLead) && report.contains(shardedLead) && !report.contains(u"\n3. ")
+            && !report.contains(QLatin1StringView(fairThread)),
         result.out.constData());
 }
 
