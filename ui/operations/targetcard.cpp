@@ -20,6 +20,7 @@
 #include "families/model/serialisedtext.h"
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
+#include "operations/release/releasereview.h"
 #include "operations/releasetext.h"
 #include "reports/impactcard.h"
 
@@ -170,6 +171,7 @@ void TargetCard::build()
     }
     m_key->setMaximumLines(4);
     m_key->setAccessibleName(tr("Key"));
+    m_newHolder->setFont(m_token->font());
     m_token->setMaximumLines(3);
     m_token->setAccessibleName(tr("Holder token"));
     for (QPushButton* button : { m_adopt, m_lookAgain }) {
@@ -187,7 +189,7 @@ void TargetCard::build()
     m_form->addRow(cardFactLabel(CardFact::Waiters), m_waiters);
     m_form->addRow(cardFactLabel(CardFact::HeldFor), m_held);
     m_form->addRow(cardFactLabel(CardFact::Ttl), m_remaining);
-    m_form->addRow(tr("New holder"), m_newHolder);
+    m_form->addRow(tr("New token"), m_newHolder);
     for (int row = 0; row < m_form->rowCount(); ++row)
         m_form->itemAt(row, QFormLayout::LabelRole)->widget()->setForegroundRole(QPalette::PlaceholderText);
     m_difference->setAccessibleName(tr("Changes"));
@@ -290,12 +292,13 @@ void TargetCard::showFacts(const ImpactCard& described)
     const bool isHolderKnown = holder.certainty != ValueCertainty::Unknown || (!holder.note.isEmpty() && !omitsStatus);
     const bool isNotable = card.tone == CardTone::Warning || card.tone == CardTone::Critical || !card.reason.isEmpty();
     const bool givesReason = !card.reason.isEmpty() && (!m_isBrief || card.tone == CardTone::Plain);
+    const bool impliesWaiters = verdictOfCandidate(m_candidate).problem == ProblemKind::Deadlock;
 
     showRow(m_verdict, givesReason ? cardVerdictText(card) : card.verdict, !m_isBrief || isNotable);
     showRow(m_owner, omitsStatus ? holder.text : holder.line(),
         concernsOneHolder(m_candidate) && (!m_isBrief || isHolderKnown));
     showRow(m_waiters, CardValue { .text = waiters.text, .note = datedRemark(waiters) }.line(),
-        !m_isBrief || described.isContended);
+        !m_isBrief || (described.isContended && !impliesWaiters));
     showRow(m_held, card.fact(CardFact::HeldFor).line());
     showRow(m_remaining, omitsLease ? ttl.text : ttl.line(), !m_isChangeInHeading);
 }

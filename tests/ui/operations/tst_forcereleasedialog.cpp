@@ -188,6 +188,7 @@ void ForceReleaseDialogTest::changedHolderCanBeAdopted()
     QVERIFY2(allText(*m_dialog).count(u"changed") == 1 && !visibleText().contains(u"no longer"),
         qPrintable(allText(*m_dialog)));
     QVERIFY(visibleText().contains(u"token-of-another"));
+    QVERIFY(visibleText().contains(u"Old token") && visibleText().contains(u"New token"));
     QVERIFY(!visibleText().contains(QStringLiteral("confirm again")));
     QTest::mouseClick(button(QStringLiteral("Select the new holder")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().allLooked());
