@@ -113,9 +113,10 @@ void StepBox::showStep(const LockCard& card, const LockSubject& target)
     // Presentation mode refuses releases and traces.
     const StepAction action = card.next.action;
     const bool canAct = !Presentation::isOn() && (!target.locks.isEmpty() || action == StepAction::CheckServer);
+    const bool isOmitted = m_omitsPageButtons && action == StepAction::Diagnose;
     for (QPushButton* button : std::as_const(m_steps))
-        button->setVisible(canAct && button == m_steps.value(action));
-    showRelease(canAct);
+        button->setVisible(canAct && !isOmitted && button == m_steps.value(action));
+    showRelease(canAct && !m_omitsPageButtons);
     placeButtons();
 
     const QString text = stepBoxText(card);

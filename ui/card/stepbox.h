@@ -23,6 +23,8 @@ public:
     void showStep(const LockCard& card, const LockSubject& target);
     /// Adds a first button that stays whatever the step is. It belongs to the box; the caller shows and hides it.
     QPushButton* addButton(const QString& text);
+    /// Omits Diagnose and Force-release, for a page that has both in fixed places.
+    void omitPageButtons() { m_omitsPageButtons = true; }
     [[nodiscard]] bool offersRelease() const;
     [[nodiscard]] bool hasText() const;
     /// The row of buttons. The caller puts it into a layout that lives as long as the box, above all changing text.
@@ -44,6 +46,7 @@ private:
     QMap<StepAction, QPushButton*> m_steps;
     QPushButton* m_release;
     LockSubject m_target;
+    bool m_omitsPageButtons = false;
 };
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/presentation.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 
 #include <QCoreApplication>
@@ -28,6 +29,7 @@ LockActionBar::LockActionBar(QWidget* parent)
     m_history->setToolTip(tr("Show what happened, with the holders and waiters (F6)"));
     m_release = addButton("releaseLocks", tr("Force-release…"), QStringLiteral("force-release"));
     m_release->setToolTip(tr("Review and force-release (Del)"));
+    markDestructive(m_release);
     m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"));
     m_copy->setToolTip(tr("Copy as"));
     m_copy->setPopupMode(QToolButton::InstantPopup);

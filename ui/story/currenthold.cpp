@@ -81,6 +81,7 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     setObjectName(QStringLiteral("currentHold"));
     m_actions->offerOnlyRelease();
     m_actions->reserveRoomForRelease();
+    m_card->stepBox()->omitPageButtons();
     m_period->hide();
     m_sentence->setObjectName(QStringLiteral("clientSentence"));
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -88,9 +89,9 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     m_footer = addParts(new QVBoxLayout, { m_sentenceBox });
     m_footer->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
 
-    // The button is above every text that changes.
+    // The button is above every text that changes, and away from the line's Show button, which opens this page.
     auto* header
-        = addParts(new QHBoxLayout, { m_card->verdictBadge(), m_period->stateBadge(), boxStretch(1), m_actions });
+        = addParts(new QHBoxLayout, { m_actions, boxStretch(1), m_card->verdictBadge(), m_period->stateBadge() });
     header->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
     header->addStrut(controlHeightFor(fontMetrics()));
     // The stretch takes the spare height only while the card of the hold is hidden.
@@ -106,7 +107,7 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     });
     connect(m_card, &CardView::cardShown, this, [this] {
         const bool isHeld = !m_card->card().fact(CardFact::Holder).text.isEmpty();
-        m_actions->setOffersRelease(isHeld && !m_card->stepBox()->offersRelease());
+        m_actions->setOffersRelease(isHeld || m_card->card().releaseCount > 0);
     });
     m_tick.start(currentHoldTick);
     hide();
@@ -241,8 +242,7 @@ void CurrentHold::refresh()
     m_card->verdictBadge()->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
     m_period->stateBadge()->setVisible(showsPeriod);
-    const bool isReleaseInCard = !showsPeriod && m_card->stepBox()->offersRelease();
-    m_actions->setVisible(hasHold && !isReleaseInCard);
+    m_actions->setVisible(hasHold);
     // The card takes all spare height, so below it the sentence would be far from the facts.
     if (QBoxLayout* place = showsPeriod ? m_footer : m_card->notes(); place->indexOf(m_sentenceBox) < 0)
         place->insertWidget(0, m_sentenceBox);

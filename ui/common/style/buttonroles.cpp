@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/style/buttonroles.h"
 
+#include <QEvent>
 #include <QPushButton>
 #include <QVariant>
 
@@ -10,6 +11,16 @@ namespace {
 
 constexpr const char* primaryRoleProperty = "isPrimary";
 constexpr const char* destructiveRoleProperty = "isDestructive";
+
+/// The first click of a double-click may have opened the page or dialog that put the button under the pointer.
+class SecondClickFilter final : public QObject {
+public:
+    using QObject::QObject;
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override
+    {
+        return event->type() == QEvent::MouseButtonDblClick;
+    }
+};
 
 } // namespace
 
@@ -27,6 +38,8 @@ void unmarkPrimary(QPushButton* button)
 
 void markDestructive(QAbstractButton* button)
 {
+    if (!isMarkedDestructive(button))
+        button->installEventFilter(new SecondClickFilter(button));
     button->setProperty(destructiveRoleProperty, true);
     button->update();
 }
