@@ -187,6 +187,12 @@ CardView::FoldParts CardView::buildFold(const QString& name, const QString& titl
     addParts(flushLayout<QVBoxLayout>(fold.section, 2), { separatorLine(this), fold.button, fold.content });
 
     connect(fold.button, &QToolButton::toggled, this, [this, name](bool isOpen) { rememberFold(name, isOpen); });
+    connect(fold.button, &QToolButton::clicked, this, [this](bool isOpen) {
+        // What the user has just opened needs the empty room above it more than a text that may return.
+        layOutCardNow(*this);
+        if (isOpen && widget()->heightForWidth(viewport()->width()) > viewport()->height())
+            m_summary->setMinimumHeight(m_summary->layout()->totalHeightForWidth(m_summary->width()));
+    });
     return fold;
 }
 

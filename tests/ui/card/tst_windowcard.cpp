@@ -123,6 +123,7 @@ private Q_SLOTS:
     void eachStepButtonOpensItsPage();
     void aTracedProblemShowsItsSteps();
     void buttonsKeepTheirPlacesWhileTheCardChanges();
+    void anOpenedFoldTakesTheEmptyRoomAboveIt();
     void aWarningIsNeverFolded();
     void valuesHaveRoomWhicheverFactsAreShown();
     void evidenceLeavesRoomForTheNextStep();
@@ -143,7 +144,7 @@ void WindowCardTest::everyPageShowsTheSameShortCard()
 
     for (const ActionId page : { ActionId::FocusTable, ActionId::ShowIncidents, ActionId::ShowLockHistory }) {
         live->action(page)->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(offersRelease(tab), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleCard(tab) && visibleCard(tab)->card().releaseCount == 1, patience);
         const CardView* view = visibleCard(tab);
         QCOMPARE(view->card().verdict, u"Abandoned"_s);
         QCOMPARE(view->card().fact(CardFact::Token).text, QString::fromLatin1(stuckToken(0)));
@@ -152,7 +153,14 @@ void WindowCardTest::everyPageShowsTheSameShortCard()
         QVERIFY2(text.simplified().count(u' ') < 60, qPrintable(text));
         keepCardPictures(live->host->shell, u"card-%1"_s.arg(live->action(page)->objectName()));
 
-        buttonIn(*view, u"Force-release"_s)->click();
+        // A lock's page has one button, which stays in its header whatever the card advises.
+        const bool isLockPage = page == ActionId::ShowLockHistory;
+        QAbstractButton* release = buttonIn(*view, u"Force-release"_s);
+        QCOMPARE(release == nullptr, isLockPage);
+        if (isLockPage)
+            release = view->parentWidget()->findChild<QToolButton*>(u"releaseLocks"_s);
+        QVERIFY(release->isVisible());
+        release->click();
         QCOMPARE(takeReleasedKeys(tab), QByteArrayList { stuckKey(0) });
 
         view->findChild<QToolButton*>(u"evidenceFold"_s)->setChecked(true);
@@ -437,6 +445,29 @@ void WindowCardTest::buttonsKeepTheirPlacesWhileTheCardChanges()
     view.showCard(card, { .locks = { { stuckKey(2) } } });
     QTRY_VERIFY(buttonIn(view, u"Force-release"_s)->y() == 0
         && buttonIn(view, u"Force-release"_s)->x() < buttonIn(view, u"History"_s)->width() + 10);
+}
+
+void WindowCardTest::anOpenedFoldTakesTheEmptyRoomAboveIt()
+{
+    Settings settings = Settings::inMemory();
+    CardView view(settings, nullptr);
+    view.resize(320, 480);
+    view.show();
+
+    LockCard card { .verdict = u"Deadlock"_s, .evidence = { { u"Job"_s, u"some evidence "_s.repeated(15) } } };
+    card.reason = u"the holders wait for each other. "_s.repeated(22);
+    view.showCard(card, {});
+    card.reason.clear();
+    view.showCard(card, {});
+    QCoreApplication::processEvents();
+
+    auto* fold = view.findChild<QToolButton*>(u"evidenceFold"_s);
+    const auto top = [&] { return fold->mapTo(&view, QPoint()).y(); };
+    const int before = top();
+    view.resize(view.width(), before + 3 * fold->height());
+    fold->click();
+    QTRY_VERIFY(top() < before / 2);
+    QTRY_COMPARE(view.verticalScrollBar()->maximum(), 0);
 }
 
 void WindowCardTest::aWarningIsNeverFolded()
