@@ -430,7 +430,7 @@ QString LockDetailsPanel::goneText() const
             return tr("This hold has ended, and the lock has been acquired again since.");
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next ? tr("This client no longer holds the lock, which was acquired again at %1. Select the new row "
+            return next ? tr("This hold has ended, and the lock was acquired again at %1. Select the new row "
                              "to see the current holder.")
                               .arg(wallTimeText(next->atMs))
                         : tr("The lock is gone. Last event: %1 at %2.")

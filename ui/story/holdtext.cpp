@@ -92,7 +92,7 @@ CardValue periodTtl(const HoldPeriod& figures)
     if (figures.shortened > 0)
         endings
             += HoldChartText::tr("%1 expired after the TTL was shortened").arg(QLocale().toString(figures.shortened));
-    return { .text = ttls.isEmpty() ? HoldChartText::tr("unknown") : ttls.join(u", "),
+    return { .text = ttls.isEmpty() ? HoldChartText::tr("unknown at acquisition") : ttls.join(u", "),
         .note = endings.isEmpty() ? HoldChartText::tr("no expiry seen") : endings.join(u", "),
         .noteTone = tone };
 }

@@ -72,8 +72,9 @@ BannerArea::BannerArea(const QLayout& page, QWidget* parent)
         showFirst();
     });
 
+    // The count comes first, so that it does not displace the buttons of the message.
     const QMargins shadow = QMargins() + bannerShadow;
-    addParts(paddedLayout<QHBoxLayout>(this, shadow, 0), { { m_column, 1 }, m_next })
+    addParts(paddedLayout<QHBoxLayout>(this, shadow, 0), { m_next, { m_column, 1 } })
         ->setSizeConstraint(QLayout::SetNoConstraint);
     parent->installEventFilter(this);
     hide();

@@ -174,8 +174,12 @@ QSize StatusItem::sizeHint() const
         std::max(fontMetrics().height(), statusItemIconSize) + 6 };
 }
 
-// A long text must not widen a narrow window.
-QSize StatusItem::minimumSizeHint() const { return { statusItemTextLeft, sizeHint().height() }; }
+// A long text must not widen a narrow window, but a short one is never elided.
+QSize StatusItem::minimumSizeHint() const
+{
+    constexpr int widestWholeItem = 6; // in heights of a line
+    return sizeHint().boundedTo({ widestWholeItem * fontMetrics().height(), QWIDGETSIZE_MAX });
+}
 
 void StatusItem::paintEvent(QPaintEvent*)
 {

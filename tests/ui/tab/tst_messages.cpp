@@ -11,6 +11,7 @@
 #include "story/currenthold.h"
 #include "tab/bannerarea.h"
 #include "tab/pagelist.h"
+#include "tab/statusitem.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -124,6 +125,11 @@ private Q_SLOTS:
     void aReleasedLockIsDeselected();
     void onlyTheReleasedLocksAreDeselected();
     void theLockPageDoesNotReleaseTheNextHolder();
+    void aDoubleClickThatOpensTheLockPageReleasesNothing();
+    void theCardDoesNotDenyThatTheOldHolderIsBack();
+    void anotherMessageDoesNotMoveTheCloseButton();
+    void aRestartKeepsItsTime();
+    void aShortStatusIsNeverElided();
 };
 
 void MessagesTest::onlyQuestionsLackACloseButton()
@@ -385,6 +391,88 @@ void MessagesTest::theLockPageDoesNotReleaseTheNextHolder()
     QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled() && ui.select("lock:a"));
     ui.action(ActionId::ShowLockHistory)->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(card->findChild<QToolButton*>(u"releaseLocks"_s)->isEnabled(), messagePatience);
+}
+
+void MessagesTest::aDoubleClickThatOpensTheLockPageReleasesNothing()
+{
+    MessageWindow ui;
+    ui.shell.resize(1280, 720);
+    QVERIFY(ui.abandon("lock:a", "worker-1:7f9c2ba4e88f827d") && ui.settle());
+    const auto placeOf = [&ui](const QWidget* part) { return QRect(part->mapTo(&ui.shell, QPoint()), part->size()); };
+    const auto* showButton = ui.window.findChild<QWidget*>(u"showAnswer"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(showButton->isVisible() && ui.select("lock:a"), messagePatience);
+    const QRect show = placeOf(showButton);
+
+    ui.action(ActionId::ShowLockHistory)->trigger();
+    auto* release = ui.window.findChild<CurrentHold*>()->findChild<QToolButton*>(u"releaseLocks"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(release->isVisible() && release->isEnabled() && ui.settle(), messagePatience);
+    keepPicture(ui.shell, u"page-release"_s);
+    QVERIFY(!placeOf(release).intersects(show));
+
+    // Wherever the first click was, the button gets only these two events.
+    const QPointF center = release->rect().center();
+    QMouseEvent second(
+        QEvent::MouseButtonDblClick, center, release->mapToGlobal(center), Qt::LeftButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(release, &second);
+    QTest::mouseRelease(release, Qt::LeftButton);
+    QVERIFY(!ui.window.forceRelease()->dialog());
+
+    QTest::mouseClick(release, Qt::LeftButton);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.window.forceRelease()->dialog(), messagePatience);
+}
+
+void MessagesTest::theCardDoesNotDenyThatTheOldHolderIsBack()
+{
+    MessageWindow ui;
+    QTRY_VERIFY_WITH_TIMEOUT(ui.select("lock:a"), messagePatience);
+    QVERIFY(ui.confirmRelease() && ui.settle());
+    ui.fake->put("lock:a", "7f9c2ba4e88f827d616045507605853e", 1h);
+
+    const auto text = [&ui] { return visibleText(*ui.window.details()); };
+    QTRY_VERIFY2_WITH_TIMEOUT(text().contains(u"acquired again"), qPrintable(text()), messagePatience);
+    QVERIFY2(text().contains(u"This hold has ended") && !text().contains(u"no longer holds"), qPrintable(text()));
+}
+
+void MessagesTest::anotherMessageDoesNotMoveTheCloseButton()
+{
+    MessageWindow ui;
+    MessageStrip& warning = ui.strip(u"announcements"_s);
+    warning.showMessage(Tone::Warning, u"A warning"_s);
+    QVERIFY(ui.settle());
+    const auto place = [&] { return closeButtonOf(warning)->mapTo(&ui.window, QPoint()); };
+    const QPoint before = place();
+
+    ui.reportRelease(false);
+    QVERIFY(ui.settle() && warning.isVisible() && ui.window.findChild<QWidget*>(u"nextBanner"_s)->isVisible());
+    keepPicture(ui.shell, u"two-messages"_s);
+    QCOMPARE(place(), before);
+}
+
+void MessagesTest::aRestartKeepsItsTime()
+{
+    const MessageWindow ui;
+    const auto report = [&ui](const QString& locks) {
+        const QList<Error> troubles { makeTrouble(Trouble::DataLost, locks, u"cache-1:6379"_s) };
+        ui.fake->changeStatus([&troubles](WatchStatus& status) { status.troubles = troubles; });
+        return QTest::qWaitFor([&] { return ui.window.status().troubles == troubles; }, messagePatience);
+    };
+
+    QVERIFY(report(u"2 locks"_s));
+    const QString time = timeOf(ui.connection());
+    QVERIFY(!time.isEmpty());
+    QTRY_VERIFY(wallSecondText(QDateTime::currentMSecsSinceEpoch()) != time);
+    QVERIFY(report(u"3 locks"_s));
+    QCOMPARE(timeOf(ui.connection()), time);
+}
+
+void MessagesTest::aShortStatusIsNeverElided()
+{
+    MessageWindow ui;
+    auto* item = ui.window.findChild<StatusItem*>();
+    item->setText(u"Live"_s);
+    QCOMPARE(item->minimumSizeHint(), item->sizeHint());
+    item->setText(u"Incomplete: the replica is not synchronized"_s);
+    QVERIFY(item->minimumSizeHint().width() < item->sizeHint().width());
 }
 
 } // namespace lockscope

@@ -142,8 +142,15 @@ void MessageStrip::showTroubles(const QList<Error>& troubles)
     QStringList further { capitalized(errorHint(worst)) };
     for (qsizetype i = 1; i < troubles.size(); ++i)
         further += capitalized(errorNote(troubles.at(i)));
+
+    const QString earlierTime = isAlarming() && !m_time->isHidden() ? m_time->text() : QString();
     showMessage(hidesLocks(troubleOf(worst)) ? Tone::Danger : Tone::Warning, capitalized(errorMessage(worst)),
         further.join(QLatin1Char('\n')));
+
+    // Unlike the other troubles, a restart is an event. It keeps its time while the count of lost locks grows.
+    m_time->setVisible(m_isFloating && troubleOf(worst) == Trouble::DataLost);
+    if (!earlierTime.isEmpty())
+        m_time->setText(earlierTime);
 }
 
 void MessageStrip::clear()
