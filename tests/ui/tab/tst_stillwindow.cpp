@@ -298,7 +298,7 @@ void StillWindowTest::showDeadlock()
 
     auto* activity = m_tab->findChild<ActivitySplitter*>();
     const auto* card = m_tab->details()->findChild<CardView*>();
-    QTRY_VERIFY_WITH_TIMEOUT(card->isVisible() && card->target().locks.size() == 2, stillPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!card->visibleRegion().isEmpty() && card->target().locks.size() == 2, stillPatience);
     m_log->whileUserDrags([&] {
         dragDivider(*activity, { 0, -31 });
         dragDivider(*qobject_cast<QSplitter*>(activity->parentWidget()), { -7, 0 });
