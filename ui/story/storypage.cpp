@@ -208,6 +208,13 @@ void StoryPage::wireSources()
     connect(m_tabs, &QTabWidget::currentChanged, this, &StoryPage::showCount);
 
     const auto updateSentence = [this] { showSentence(m_lanes->chronicle()); };
+    connect(&m_session.trace().flow(), &TraceFlow::changed, this, [this, updateSentence, ran = false]() mutable {
+        const bool runs = m_session.trace().flow().step() == TraceFlow::Step::Running;
+        if (std::exchange(ran, runs) == runs)
+            return;
+        m_isSentenceHeld = runs && isVisible() && m_isRead;
+        updateSentence();
+    });
     connect(m_tabs, &QTabWidget::currentChanged, this, updateSentence);
     connect(m_trace, &TracePanel::findingsShown, this, updateSentence);
     connect(m_trace, &TracePanel::traceRequested, this, [this] {
@@ -339,6 +346,7 @@ HistoryQuery StoryPage::query() const
 void StoryPage::restart()
 {
     m_tabs->setTabVisible(m_tabs->indexOf(m_commands), !m_isOpened && !Presentation::isOn() && m_locks.key);
+    m_isSentenceHeld = false;
     m_chart.reset();
     m_incidents.clear();
     m_isRead = !m_reader->hasSource();
@@ -429,6 +437,7 @@ void StoryPage::takeChart(const ChartJob& job)
 void StoryPage::focusOn(qint64 ms)
 {
     m_focusMs = ms;
+    m_isSentenceHeld = false;
     refresh();
 }
 
@@ -511,8 +520,15 @@ void StoryPage::showSentence(const LockChronicle& chronicle)
     const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
     const bool repeatsFinding = m_tabs->currentWidget() == m_trace && m_trace->givesAdvice(chronicle.fix);
     const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Neutral;
-    const QString fix = chronicle.fix.isEmpty() ? QString() : tr("What to do: %1").arg(chronicle.fix);
-    if (!repeatsCard && !repeatsFinding && !isNeedless)
+    const bool lacksRoomForFix = m_isSentenceHeld && m_sentence->detail() == limits;
+    const QString fix
+        = chronicle.fix.isEmpty() || lacksRoomForFix ? QString() : tr("What to do: %1").arg(chronicle.fix);
+
+    // The verdict may change several times during a trace, and the card and the findings show each change.
+    if (m_isSentenceHeld && (m_sentence->isHidden() || m_sentence->text() == limits))
+        return;
+
+    if (!isNeedless && (m_isSentenceHeld || (!repeatsCard && !repeatsFinding)))
         m_sentence->showMessage(tone, chronicle.sentence, QString(fix + u'\n' + limits).trimmed());
     else if (!limits.isEmpty())
         m_sentence->showMessage(Tone::Neutral, limits);

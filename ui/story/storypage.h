@@ -138,6 +138,7 @@ private:
     qint64 m_usualMs = 1; // the shortest period
     bool m_isOpened = false;
     bool m_isRead = false;
+    bool m_isSentenceHeld = false; // a trace runs that began while the page was open
     bool m_isOpening = false; // the first history still chooses the period
     bool m_isPeriodRequested = false;
     bool m_isPresetChosen = false;

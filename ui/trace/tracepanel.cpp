@@ -146,6 +146,7 @@ QWidget* TracePanel::buildOffer()
 void TracePanel::setLocks(const LockSelection& locks)
 {
     m_locks = locks;
+    m_resultColumn->setDirection(QBoxLayout::BottomToTop); // other locks may begin with their problem
     refreshReport();
 }
 
@@ -375,7 +376,10 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
 {
     const ProblemReport& diagnosis = m_trace.problems().diagnosis();
     const qsizetype count = std::min(findings.size(), mostTraceCards);
-    const bool isProblemFirst = count > 0 && findings.first().severity != TraceSeverity::Info;
+    // A problem that is found later must not push down a table that is on the screen.
+    const bool keepsTableFirst
+        = m_resultColumn->direction() == QBoxLayout::TopToBottom && std::ranges::any_of(m_tables, &QWidget::isVisible);
+    const bool isProblemFirst = !keepsTableFirst && count > 0 && findings.first().severity != TraceSeverity::Info;
     m_resultColumn->setDirection(isProblemFirst ? QBoxLayout::BottomToTop : QBoxLayout::TopToBottom);
 
     m_fixes.clear();

@@ -107,7 +107,7 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
     QVERIFY(page);
     QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*page).contains(stored), qPrintable(visibleText(*page)), patience);
 
-    buttonIn(*page, u"Force-release"_s)->click();
+    page->findChild<QAbstractButton*>(u"releaseLocks"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(m_tab->findChild<ForceReleaseDialog*>(), patience);
     auto* dialog = m_tab->findChild<ForceReleaseDialog*>();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);

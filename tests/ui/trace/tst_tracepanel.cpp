@@ -4,6 +4,7 @@
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -188,6 +189,7 @@ private Q_SLOTS:
     void aClickWaitsForTheLoadCheck();
     void everyEntryDiagnosesWithItsOwnScope();
     void aDiagnosisMovesNoButtonOfThePage();
+    void aFindingMovesNeitherTheTableNorTheChart();
     void showsResultsWhileTheTokenHolds();
     void resultsStateTheirOwnScopeAndTime();
     void countsTheProblemsThatItDoesNotShow();
@@ -413,6 +415,43 @@ void TracePanelTest::aDiagnosisMovesNoButtonOfThePage()
     QCOMPARE(buttons(), before);
     QVERIFY(ui.cancel());
     QCOMPARE(buttons(), before);
+}
+
+void TracePanelTest::aFindingMovesNeitherTheTableNorTheChart()
+{
+    TracedWindow ui;
+    ui.host.shell.resize(1280, 720);
+    ui.fixture.client.run({ "SET", "lock:payout", ContendedLock::token });
+    TracedApplication waiter(ui.fixture.server->port());
+    QVERIFY(ui.open() && ui.select("lock:payout"));
+    ui.trigger(ActionId::ShowLockHistory);
+    const auto* page = ui.window.findChild<StoryPage*>();
+    QVERIFY(ui.waitUntil([page] { return page->findChild<StoryView*>()->isVisible(); }));
+    ui.button(*page, "findClients").click();
+    QVERIFY(ui.consent());
+
+    QSet<int> tableTops;
+    QSet<int> chartTops;
+    const auto sampleUntil = [&](const auto& isDone) {
+        return ui.waitUntil([&] {
+            waiter.tryLock("lock:payout", ContendedLock::waiterToken);
+            for (int level = 0; level < 10; ++level)
+                QCoreApplication::processEvents(); // each nested layout posts its own request
+            if (const auto* table = page->findChild<QTreeWidget*>(u"clientRows"_s); table && table->isVisible())
+                tableTops += table->mapTo(&ui.page(), QPoint()).y();
+            chartTops += page->findChild<StoryView*>()->y();
+            return isDone();
+        });
+    };
+    const auto warns = [page] {
+        const auto* card = page->findChild<TraceFindingCard*>();
+        return card && card->findChild<Badge*>()->text().contains(u"warning");
+    };
+    QVERIFY2(sampleUntil(warns), qPrintable(visibleText(ui.page())));
+    QVERIFY2(chartTops.size() == 1, qPrintable(QDebug::toString(chartTops)));
+    QVERIFY(ui.cancel() && sampleUntil(warns));
+    keepPicture(ui.host.shell, u"trace-finding"_s);
+    QCOMPARE(tableTops.size(), 1);
 }
 
 void TracePanelTest::showsResultsWhileTheTokenHolds()
