@@ -418,7 +418,7 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     // The steps of the hold are printed above the advice. A leader and a holder that never releases stop on purpose.
     const HoldFault fault = problem.values.holdFault;
     const bool mayStopOnPurpose = problem.rule == Rule::LeaderExpired || problem.rule == Rule::NeverReleased;
-    if (fault == HoldFault::WrongToken || (fault == HoldFault::StoppedRenewing && !mayStopOnPurpose))
+    if (fault != HoldFault::None && (fault != HoldFault::StoppedRenewing || !mayStopOnPurpose))
         return { holdFaultAdvice(fault), {} };
 
     switch (problem.rule) {

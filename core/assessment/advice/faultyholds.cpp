@@ -105,6 +105,11 @@ bool canOverrunAgain(const Problem& problem, const TraceReport& trace)
            });
 }
 
+bool isAboutDeletedHold(const Problem& problem)
+{
+    return problem.finding && problem.finding->kind == TraceFinding::Kind::ForeignRelease;
+}
+
 /// Whether the fault has happened several times, so that it can be expected again.
 bool isRecurringFault(const Problem& problem)
 {
@@ -125,7 +130,7 @@ ShownHold faultyHoldOf(const Problem& problem)
 {
     if (problem.rule == Rule::DroppedByServer)
         return ShownHold::Disappeared;
-    if (problem.rule == Rule::LostLock && problem.finding)
+    if ((problem.rule == Rule::LostLock && problem.finding) || isAboutDeletedHold(problem))
         return ShownHold::Lost;
 
     const bool isExpiry = problem.kind == ProblemKind::LeaseTooShort || problem.kind == ProblemKind::Lost
@@ -150,7 +155,7 @@ void findFaultyHolds(std::vector<Problem>& problems, const TraceReport& trace)
         const bool mayRecur = isRecurringFault(problem) || (!hold.key.isEmpty() && canOverrunAgain(problem, trace));
         const bool canHaveSteps = hold.canHaveSteps && !habitsOf(problem.values.family).hasSeparateFields;
         problem.values.shownKey = hold.key;
-        problem.values.holdFault = hold.fault;
+        problem.values.holdFault = isAboutDeletedHold(problem) ? HoldFault::None : hold.fault;
         problem.values.awaitsHold
             = !trace.isFinal && !hold.isWhole && canHaveSteps && problem.severity != TraceSeverity::Info && mayRecur;
     }
@@ -186,6 +191,14 @@ QString holdFaultAdvice(HoldFault fault)
         return FaultyHoldText::tr("A release passed another token than the holder's, so the lock stayed until it "
                                   "expired. Release with the token of the acquisition, and check whether threads share "
                                   "one lock object.");
+    }
+    if (fault == HoldFault::FailedRenewal) {
+        return FaultyHoldText::tr("A renewal did not extend the TTL. Check its reply, token, TTL and options, and the "
+                                  "user's ACL. Check whether the work ran twice.");
+    }
+    if (fault == HoldFault::ShortRenewal) {
+        return FaultyHoldText::tr("A renewal shortened the TTL. Check the value and the unit that it passes. Check "
+                                  "whether the work ran twice.");
     }
     return {};
 }

@@ -50,7 +50,7 @@ struct HolderWait {
     bool isCertain = false; ///< false: the refusals may be those of other requests on its connection
 };
 
-enum class HoldRenewal : quint8 { Unremarkable, Never, Stopped };
+enum class HoldRenewal : quint8 { Unremarkable, Never, Stopped, Failed };
 
 /// One command, or its repetitions.
 struct HoldStep {

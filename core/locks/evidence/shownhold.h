@@ -21,6 +21,8 @@ enum class HoldFault : quint8 {
     None,
     StoppedRenewing,
     WrongToken, ///< the holder's host tried to release the lock with another token
+    FailedRenewal, ///< the holder's last renewal failed or had no effect
+    ShortRenewal, ///< the last renewal shortened the TTL, although the holder was still working
 };
 
 } // namespace lockscope

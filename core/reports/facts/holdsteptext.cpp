@@ -55,6 +55,9 @@ constexpr std::array<StepOutcomeRow, size_t(StepDetail::UnseenToken) + 1> stepDe
     { "unseen_token", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "no traced attempt had this token") },
 } };
 
+constexpr std::array<const char*, size_t(HoldRenewal::Failed) + 1> holdRenewalNames { "", "never", "stopped",
+    "failed" };
+
 /// Null if there is none. It belongs to `sheet`.
 const HoldExcerpt* shownExcerpt(const FactSheet* sheet, ShownHold shown)
 {
@@ -187,9 +190,12 @@ QStringList holdStepNotes(const HoldExcerpt& excerpt)
 {
     QStringList notes;
     // After a failed release, the holder had no reason to renew.
-    if (excerpt.renewal == HoldRenewal::Never && excerpt.fault != HoldFault::WrongToken)
+    const HoldRenewal renewal = excerpt.fault == HoldFault::WrongToken ? HoldRenewal::Unremarkable : excerpt.renewal;
+    if (renewal == HoldRenewal::Never)
         notes += HoldStepWords::tr("The holder never renewed during this hold.");
-    else if (excerpt.renewal == HoldRenewal::Stopped)
+    else if (renewal == HoldRenewal::Failed)
+        notes += HoldStepWords::tr("The holder tried to renew, but without success.");
+    else if (renewal == HoldRenewal::Stopped)
         notes += HoldStepWords::tr("The holder stopped renewing after %1.").arg(stepTimeText(excerpt.renewedMs));
 
     if (excerpt.hasConstantToken)
@@ -287,7 +293,7 @@ void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
     json.bytes("hold_key", sheet->key);
     writeHolderWait(json, excerpt->wait);
     if (excerpt->renewal != HoldRenewal::Unremarkable)
-        json.field("hold_renewal", QLatin1StringView(excerpt->renewal == HoldRenewal::Never ? "never" : "stopped"));
+        json.field("hold_renewal", QLatin1StringView(holdRenewalNames[size_t(excerpt->renewal)]));
 
     json.beginArray("hold_steps");
     for (const HoldStep& step : excerpt->steps) {

@@ -59,7 +59,7 @@ bool HoldCourse::merge(const CourseStep& step)
 {
     const auto traits = [](const CourseStep& one) {
         return std::tie(one.shape, one.outcome, one.detail, one.token, one.isOfAcquirer, one.isOfSuccessor,
-            one.isMistake, one.isWrongRelease);
+            one.isMistake, one.isWrongRelease, one.isFailedRenewal);
     };
     const auto like = std::ranges::find_if(m_steps, [&](const CourseStep& known) {
         return known.phase == m_phase && !known.isTurn && traits(known) == traits(step)
@@ -108,24 +108,61 @@ void HoldCourse::noteTtl(const CourseStep& step)
         m_renewalGapUs = std::max(m_renewalGapUs, step.atUs - (m_renewedUs != 0 ? m_renewedUs : firstUs));
         m_renewedUs = step.atUs;
         m_wasShortened = step.ttlUs < m_ttlUs && !isSimilarTtl(m_ttlUs, step.ttlUs);
+        m_hasFailedRenewal = m_isWrongReleaseOwn = false;
     }
+    m_hasFailedRenewal = m_hasFailedRenewal || step.isFailedRenewal;
     if (step.ttlUs > 0 && step.outcome != StepOutcome::Refused)
         m_ttlUs = step.ttlUs;
+}
+
+/// The threads of one connection can pass the tokens of holds from before the trace. A holder that renews has sent the
+/// release only if that takes the place of its next renewal.
+void HoldCourse::noteWrongRelease(const CourseStep& step)
+{
+    const bool hasRhythm = m_renewalGapUs >= shortestRenewalIntervalUs;
+    const bool hasMissedRenewal = step.atUs - m_renewedUs > m_renewalGapUs + sameExpiryUs;
+    const bool mayBeOfOtherThread
+        = step.detail == StepDetail::UnseenToken && std::ranges::any_of(m_steps, [&step](const CourseStep& known) {
+              return known.address == step.address
+                  && (known.outcome == StepOutcome::Refused || known.detail == StepDetail::FormerToken);
+          });
+
+    m_hasWrongRelease = true;
+    m_isWrongReleaseOwn = m_isWrongReleaseOwn || !hasRhythm || (!hasMissedRenewal && !mayBeOfOtherThread);
+}
+
+/// Makes the release a deletion if the step shows that the holder has lost the lock. Returns false for any other step
+/// of a later hold, because a pool sends healthy releases on other connections too.
+bool HoldCourse::settleDeletion(const CourseStep& step)
+{
+    const bool isOfHolder = step.token == CourseStep::Token::Holder || (step.isPlainDelete && step.isOfAcquirer);
+    const auto release = std::ranges::find(m_steps, StepOutcome::Released, &CourseStep::outcome);
+    if (!step.isMistake || !isOfHolder || release == m_steps.end())
+        return m_phase < mostCourseTurns;
+
+    m_ending = release->outcome = StepOutcome::Deleted;
+    m_mayBeDeleted = false;
+    return true;
 }
 
 void HoldCourse::add(CourseStep step)
 {
     using Token = CourseStep::Token;
     relate(step);
-    if (!hasEnded()) {
+    if (m_mayBeDeleted && !settleDeletion(step))
+        return;
+
+    step.isFailedRenewal = step.isFailedRenewal && !hasEnded();
+    if (!hasEnded())
         noteTtl(step);
-        m_hasWrongRelease = m_hasWrongRelease || step.isWrongRelease;
-    }
+    if (!hasEnded() && step.isWrongRelease)
+        noteWrongRelease(step);
+    const bool isInPattern = !isRoutineStep(step) && !m_mayBeDeleted;
 
     // A plain DEL has no token, and a pool can send it on any connection.
     const bool isOfHolder
         = step.token == Token::Holder || (step.token == Token::None && (step.isOfAcquirer || step.isMistake));
-    const bool isReturn = awaitsHolder() && isOfHolder && mayBeLateStep(step);
+    const bool isReturn = isLost() && awaitsHolder() && isOfHolder && mayBeLateStep(step);
     if (isReturn && step.outcome == StepOutcome::NoEffect && !step.isOfSuccessor)
         step.detail = StepDetail::FormerToken;
     m_hasMistake = m_hasMistake || (step.isMistake && (isReturn || m_phase < mostCourseTurns));
@@ -135,6 +172,7 @@ void HoldCourse::add(CourseStep step)
         m_ending = step.outcome;
         m_endedUs = step.atUs;
         m_phase = 1;
+        m_mayBeDeleted = !isLost() && step.isPlainDelete && !step.isOfAcquirer;
     }
 
     step.isTurn = isReturn || (step.outcome >= StepOutcome::Acquired && m_phase < mostCourseTurns);
@@ -144,7 +182,7 @@ void HoldCourse::add(CourseStep step)
         return;
 
     step.phase = m_phase;
-    if (!isRoutineStep(step))
+    if (isInPattern)
         m_pattern = (m_pattern * 31 + step.shape) * 31 + quint32(step.outcome) * 4 + quint32(step.token);
     if (m_steps.size() == mostCourseSteps)
         m_steps.reserve(mostCourseSteps + 1);
@@ -171,6 +209,8 @@ HoldRenewal HoldCourse::renewal(qint64 nowUs) const
 {
     if ((hasEnded() && m_ending != StepOutcome::Expired) || m_wasShortened)
         return HoldRenewal::Unremarkable;
+    if (m_hasFailedRenewal)
+        return HoldRenewal::Failed;
     if (m_renewedUs == 0)
         return m_beginning == Beginning::Acquired && m_ttlUs > 0 ? HoldRenewal::Never : HoldRenewal::Unremarkable;
 
@@ -187,8 +227,12 @@ HoldFault HoldCourse::fault() const
     if (m_ending != StepOutcome::Expired)
         return HoldFault::None;
     // A holder that returns with its own token was still working, so the earlier release was that of another thread.
-    if (m_hasWrongRelease && !m_hasHolderReturned)
+    if (m_isWrongReleaseOwn && !m_hasHolderReturned)
         return HoldFault::WrongToken;
+    if (m_wasShortened && m_hasHolderReturned)
+        return HoldFault::ShortRenewal;
+    if (renewal(m_endedUs) == HoldRenewal::Failed)
+        return HoldFault::FailedRenewal;
     return renewal(m_endedUs) == HoldRenewal::Stopped ? HoldFault::StoppedRenewing : HoldFault::None;
 }
 
@@ -244,7 +288,8 @@ void HoldCourse::dropOne()
     const auto dropped = std::ranges::min_element(m_steps, {}, [](const CourseStep& step) {
         const bool isOfLaterHold = step.phase == mostCourseTurns;
         const bool isFaulty = step.isMistake || step.isWrongRelease || step.detail == StepDetail::InvalidTtl;
-        return std::tuple(step.isTurn, isFaulty, !isOfLaterHold, -step.count, !isRoutineStep(step), -step.atUs);
+        return std::tuple(
+            step.isTurn, step.isFailedRenewal, isFaulty, !isOfLaterHold, -step.count, !isRoutineStep(step), -step.atUs);
     });
     m_omitted += dropped->count;
     m_steps.erase(dropped);
@@ -253,7 +298,8 @@ void HoldCourse::dropOne()
 void HoldCourse::shorten(size_t most)
 {
     if (awaitsHolder())
-        std::erase_if(m_steps, [](const CourseStep& step) { return step.phase == mostCourseTurns && !step.isTurn; });
+        std::erase_if(m_steps,
+            [this](const CourseStep& step) { return step.phase == mostCourseTurns && (!step.isTurn || !isLost()); });
     while (m_steps.size() > most)
         dropOne();
     // A later command can reveal an earlier acquisition.

@@ -24,6 +24,8 @@ struct CourseStep {
     bool isMistake = false;
     bool isWrongRelease = false; ///< see PassedToken
     bool hasConstantToken = false;
+    bool isFailedRenewal = false; ///< see StepVerdict
+    bool isPlainDelete = false;
 
     // HoldCourse sets the rest.
     Token token = Token::None;
@@ -70,7 +72,8 @@ public:
     [[nodiscard]] StepOutcome ending() const { return m_ending; } ///< Unknown until the hold has ended
     [[nodiscard]] bool hasEnded() const { return m_ending != StepOutcome::Unknown; }
     [[nodiscard]] bool isLost() const { return m_ending > StepOutcome::Released; }
-    [[nodiscard]] bool awaitsHolder() const { return isLost() && !m_hasHolderReturned; }
+    /// Also true if another connection has deleted the key, because only the holder's return shows that as a loss.
+    [[nodiscard]] bool awaitsHolder() const { return (isLost() || m_mayBeDeleted) && !m_hasHolderReturned; }
     /// Equal for holds whose commands are alike, apart from reads, refusals and repetitions.
     [[nodiscard]] quint32 pattern() const { return m_pattern; }
     /// The higher, the more the hold has gone wrong; 0 for a hold without any sign of that.
@@ -80,6 +83,8 @@ public:
 private:
     void relate(CourseStep& step);
     void noteTtl(const CourseStep& step);
+    void noteWrongRelease(const CourseStep& step);
+    [[nodiscard]] bool settleDeletion(const CourseStep& step);
     [[nodiscard]] bool merge(const CourseStep& step);
     void dropOne();
 
@@ -101,6 +106,9 @@ private:
     bool m_hasMistake = false;
     bool m_hasHolderReturned = false;
     bool m_hasWrongRelease = false;
+    bool m_isWrongReleaseOwn = false; // nothing suggests that it came from another thread than the holder's
+    bool m_hasFailedRenewal = false; // since the last successful one
+    bool m_mayBeDeleted = false; // the release may have been another client's
     bool m_wasShortened = false; // by the last renewal, which some libraries do instead of a release
 };
 

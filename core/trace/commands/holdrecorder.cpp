@@ -28,7 +28,13 @@ template <typename Visitor> void HoldRecorder::visitOpenCourses(Visitor visit)
 void HoldRecorder::addToAll(const CourseStep& step)
 {
     const bool hadEnded = m_current.hasEnded();
-    visitOpenCourses([&step](HoldCourse& course) { course.add(step); });
+    visitOpenCourses([&](HoldCourse& course) {
+        const bool wasReleased = course.ending() == StepOutcome::Released;
+        const quint32 pattern = course.pattern();
+        course.add(step);
+        if (wasReleased && course.isLost())
+            withdrawHabit(pattern, course.lengthUs());
+    });
     if (!hadEnded && m_current.hasEnded())
         countHabit();
 }
@@ -165,6 +171,8 @@ void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, cons
     step.isCertain = verdict.isCertain;
     step.isMistake = verdict.isMistake;
     step.isWrongRelease = verdict.token.isWrongRelease && verdict.outcome == StepOutcome::NoEffect;
+    step.isFailedRenewal = verdict.isFailedRenewal;
+    step.isPlainDelete = verdict.isPlainDelete;
     step.hasConstantToken = verdict.token.isConstant;
 
     bool hasOverwritten = false;
@@ -218,6 +226,18 @@ void HoldRecorder::countHabit()
     habit->totalUs += m_current.lengthUs();
 }
 
+/// A hold that was counted as released has turned out to be lost.
+void HoldRecorder::withdrawHabit(quint32 pattern, qint64 lengthUs)
+{
+    const auto habit = std::ranges::find(m_habits, pattern, &HoldHabit::pattern);
+    if (habit == m_habits.end())
+        return;
+
+    habit->totalUs -= lengthUs;
+    if (--habit->count == 0)
+        m_habits.erase(habit);
+}
+
 bool HoldRecorder::isOdder(const HoldCourse& one, const HoldCourse& other) const
 {
     const auto rank = [this](const HoldCourse& course) {
@@ -261,6 +281,12 @@ void HoldRecorder::closeCourse()
 
     // Work can outlast several leases, so the oldest course keeps waiting.
     auto place = std::ranges::find_if(m_lost, [](const HoldCourse& lost) { return !lost.awaitsHolder(); });
+    // A hold that may have been released displaces none that is known to be lost.
+    if (place == m_lost.end() && m_lost.size() == mostAwaitingCourses) {
+        place = std::ranges::find_if_not(m_lost, &HoldCourse::isLost);
+        if (place == m_lost.end() && !m_current.isLost())
+            return offer(m_current);
+    }
     if (place == m_lost.end())
         place = m_lost.size() < mostAwaitingCourses ? m_lost.emplace(place) : std::prev(place);
     offer(*place);

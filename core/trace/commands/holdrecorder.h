@@ -59,6 +59,7 @@ private:
     void addToAll(const CourseStep& step);
     void closeCourse();
     void countHabit();
+    void withdrawHabit(quint32 pattern, qint64 lengthUs);
     [[nodiscard]] bool isOdder(const HoldCourse& one, const HoldCourse& other) const;
     void offer(HoldCourse& course);
 

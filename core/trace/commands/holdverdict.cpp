@@ -11,6 +11,13 @@ namespace lockscope {
 
 namespace {
 
+/// Whether the known TTL of the hold does not meet the condition of the command, such as NX.
+bool hasUnmetTtlRule(const std::vector<TracedHold>& holds, const LockEffect& effect)
+{
+    return effect.ttlRule != LockEffect::TtlRule::Always && !holds.empty() && holds.front().expiresUs != traceNever
+        && holds.front().expiresUs != effect.expiresUs;
+}
+
 /// Unlike a CommandOutcome, this also names what has only probably happened.
 StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const KeyChange& change)
 {
@@ -37,7 +44,7 @@ StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const 
     if (kind == Kind::Check || kind == Kind::ReleaseIf || kind == Kind::RenewIf || change.isStrayRelease)
         return NoEffect;
     if (kind == Kind::Expire)
-        return key.trace.state() == TracedLock::State::Free ? NoEffect : SetTtl;
+        return key.trace.state() == TracedLock::State::Free || hasUnmetTtlRule(holds, effect) ? NoEffect : SetTtl;
     if (kind == Kind::Delete)
         return Released;
     return kind == Kind::Overwrite ? Written : Unknown;
@@ -50,6 +57,24 @@ StepDetail stepDetailOf(const LockEffect& effect, const KeyChange& change, StepO
     if (change.hasFailed || effect.hasRejectedTtl)
         return StepDetail::InvalidTtl;
     return outcome == StepOutcome::NoEffect ? change.token.origin : StepDetail::None;
+}
+
+/// Whether the command is an attempt of the holder to extend its hold, whatever its outcome.
+bool isHoldersRenewal(const TracedHold& hold, const LockEffect& effect, const KeyChange& change)
+{
+    using enum LockEffect::Kind;
+    const bool isRenewingScript = effect.kind == Check && effect.isSoleKey && !effect.asksToAcquire
+        && !effect.isAcquiringScript && (effect.hasTtlArgument || effect.isRenewal || change.hasFailed);
+    const bool renews = isRenewingScript || effect.kind == Renew || effect.kind == RenewIf || effect.kind == Expire;
+    if (!renews || hold.expiresUs == traceNever || effect.timeUs - hold.sinceUs < shortestRenewalIntervalUs)
+        return false;
+
+    // Once the holder has renewed with the right token, another token on its connection is that of another thread.
+    const StepDetail origin = change.token.origin;
+    const bool mayBeOwn = origin == StepDetail::None || (origin == StepDetail::UnseenToken && hold.lastRenewedUs == 0);
+    const bool passesToken
+        = change.token.id == hold.token.id || std::ranges::count(effect.argumentIds, hold.token.id) > 0;
+    return (hold.token.isDistinct && passesToken) || (mayBeOwn && hold.peers.contains(effect.peer()));
 }
 
 } // namespace
@@ -67,10 +92,13 @@ StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& ve
         .outcome = stepOutcomeOf(key, effect, change),
         .isStep = !effect.servesOtherWork
             && (effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
-        .isMistake = verdict.mistake != 0 };
+        .isMistake = verdict.mistake != 0,
+        .isPlainDelete = effect.kind == LockEffect::Kind::Delete };
     step.detail = stepDetailOf(effect, change, step.outcome);
     if (!key.trace.holds().empty() && key.trace.holds().front().failedReleaseUs == effect.timeUs)
         step.token.isWrongRelease = true;
+    if ((step.outcome == NoEffect || step.outcome == Failed) && !key.trace.holds().empty())
+        step.isFailedRenewal = isHoldersRenewal(key.trace.holds().front(), effect, change);
 
     if (step.outcome == Acquired)
         step.ttlUs = effect.leaseUs();

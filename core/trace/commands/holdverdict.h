@@ -25,6 +25,8 @@ struct StepVerdict {
     bool isOnMember = false; ///< the lock is only one member of its key
     bool isShared = false; ///< the key has had several holders at once
     bool isMistake = false;
+    bool isFailedRenewal = false; ///< the holder's token or connection has tried to extend the hold, in vain
+    bool isPlainDelete = false; ///< it has deleted the key without a token check
 };
 
 /// An effect that `key` has just applied. Refers to values that the caller owns.

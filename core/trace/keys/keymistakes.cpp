@@ -339,7 +339,7 @@ void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool
             m_overruns = std::make_unique<TracedOverruns>();
         ++m_overruns->count;
         m_overruns->wrongReleases += hold.hasWrongRelease ? 1 : 0;
-        m_overruns->leaseUs = hold.leaseUs;
+        m_overruns->leaseUs = hold.leaseUs != 0 ? hold.leaseUs : hold.expiresUs - hold.sinceUs;
         m_overruns->holders.add(hold.peers.latest());
         m_overruns->waiters.add(waiter);
     } else if (hold.hasRefusedHolder) {

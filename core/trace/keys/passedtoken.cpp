@@ -62,7 +62,11 @@ PassedToken takePassedToken(KeyTrace& trace, const LockEffect& effect, const Tok
 
     const StepDetail origin
         = trail ? originAfterRefusal(trace.waits(), *trail, effect.timeUs) : StepDetail::UnseenToken;
-    const bool isOfHolder = hasKnownHolder && isSameHost(holds.front().peers.latest(), effect.peer());
+
+    // On another connection, an unseen token can be that of a hold from before the trace.
+    const bool isOfHolder = hasKnownHolder
+        && (trail ? isSameHost(holds.front().peers.latest(), effect.peer())
+                  : holds.front().peers.contains(effect.peer()));
     return { .id = id,
         .origin = origin,
         .isWrongRelease = isOfHolder && origin != StepDetail::JustRefusedToken && mayBeReleaseByToken(effect) };

@@ -21,6 +21,7 @@ void TracedHold::noteRenewal(const LockEffect& effect)
         || (beats == 0 && effect.timeUs - failedReleaseUs < longestAcquisitionUs);
     if (isDeliberate && effect.checkedOwner && token.owner == 0)
         failedReleaseUs = 0;
+    hasWrongRelease = false;
 
     // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
     const bool hasBothTtls = newLeaseUs > 0 && expiresUs != traceNever;

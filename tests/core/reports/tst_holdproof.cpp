@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/contentiontext.h"
 #include "assessment/advice/faultyholds.h"
+#include "assessment/nextsteps.h"
 #include "locks/evidence/holdsteps.h"
 #include "reports/diagnosis/livereport.h"
 #include "support/buildpaths.h"
@@ -105,6 +106,21 @@ QByteArray sharedLockObject()
     return lines;
 }
 
+/// The advice for work that has outlasted the TTL in this capture.
+QString adviceForExpiry(const MonitorCapture& capture)
+{
+    std::vector problems { Problem::of(Rule::RepeatedExpiry, TraceSeverity::Warning, TraceCertainty::Probable) };
+    problems.front().keys = { storyKey };
+    findFaultyHolds(problems, storyReportOf(capture));
+    return nextSteps(problems.front(), {}, 1).value(0).text;
+}
+
+void renewTo(MonitorCapture& capture, const QByteArray& ttl)
+{
+    capture.script(
+        workerA, { storyKey }, { storyToken(1), ttl }, { { "GET", storyKey }, { "PEXPIRE", storyKey, ttl } });
+}
+
 } // namespace
 
 /// The steps that a report shows must prove its verdict, and agree with its other parts.
@@ -133,6 +149,16 @@ private Q_SLOTS:
     void aStalledHolderIsToldToLookForThePause();
     void aWrongTokenIsNotBlamedOnTheTtl();
     void anUnreleasedLockHasNoWorkToShorten();
+    void aWrongTokenMustBeTheHolders_data();
+    void aWrongTokenMustBeTheHolders();
+    void aFailedRenewalIsNoMissingOne_data();
+    void aFailedRenewalIsNoMissingOne();
+    void aShorteningRenewalIsNamed();
+    void failedRenewalsKeepTheirRow();
+    void aDeletedHoldIsShown_data();
+    void aDeletedHoldIsShown();
+    void aPoolsDeleteStaysARelease();
+    void aPlainWriteHasItsTtl();
 };
 
 void HoldProofTest::aCommandHasOneOutcome_data()
@@ -556,6 +582,172 @@ void HoldProofTest::anUnreleasedLockHasNoWorkToShorten()
 
     group.topKey.isKept = true;
     QVERIFY(contentionNextStep(group).endsWith(u"release the lock."));
+}
+
+void HoldProofTest::aWrongTokenMustBeTheHolders_data()
+{
+    // One letter for each second: a renewal, a release with an unseen token on the holder's connection (w) or on
+    // another of its host (o), a refusal of the holder's connection, or nothing.
+    QTest::addColumn<QByteArray>("seconds");
+    QTest::addColumn<bool>("isHolders");
+    QTest::newRow("instead of a renewal") << "-r-rw"_ba << true;
+    QTest::newRow("before a renewal") << "-rwr"_ba << false;
+    QTest::newRow("after a missed renewal") << "-r-r---w"_ba << false;
+    QTest::newRow("shared connection") << "-rxrw"_ba << false;
+    QTest::newRow("other connection") << "-r-ro"_ba << false;
+}
+
+void HoldProofTest::aWrongTokenMustBeTheHolders()
+{
+    QFETCH(const QByteArray, seconds);
+    QFETCH(const bool, isHolders);
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(workerA, storyKey, storyToken(1));
+    for (const char event : seconds) {
+        capture.wait(1000);
+        if (event == 'r')
+            capture.extend(workerA, storyKey, storyToken(1));
+        else if (event == 'x')
+            capture.setNx(workerA, storyKey, storyToken(2));
+        else if (event != '-')
+            capture.release(event == 'w' ? workerA : "10.0.0.1:2", storyKey, storyToken(3), false);
+    }
+    capture.wait(9000);
+
+    QCOMPARE(adviceForExpiry(capture), holdFaultAdvice(isHolders ? HoldFault::WrongToken : HoldFault::StoppedRenewing));
+    QCOMPARE(notesOf(capture, ShownHold::Expired).contains(u"stopped renewing"), !isHolders);
+}
+
+void HoldProofTest::aFailedRenewalIsNoMissingOne_data()
+{
+    QTest::addColumn<QByteArray>("cause");
+    for (const char* cause : { "invalid TTL", "ACL", "wrong token", "NX", "GT" })
+        QTest::newRow(cause) << QByteArray(cause);
+}
+
+void HoldProofTest::aFailedRenewalIsNoMissingOne()
+{
+    QFETCH(const QByteArray, cause);
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(workerA, storyKey, storyToken(1));
+    capture.wait(2000);
+    if (cause == "invalid TTL")
+        renewTo(capture, "8000.0");
+    else if (cause == "ACL" || cause == "wrong token")
+        capture.extend(workerA, storyKey, storyToken(cause == "ACL" ? 1 : 2), false);
+    else
+        capture.command(workerA, { "PEXPIRE", storyKey, "1000", cause });
+    capture.wait(9000);
+
+    const QString steps = joinedSteps(capture, ShownHold::Expired);
+    QVERIFY2(steps.contains(cause == "invalid TTL" ? u"failed"_s : u"had no effect"_s), qPrintable(steps));
+    QCOMPARE(notesOf(capture, ShownHold::Expired), u"The holder tried to renew, but without success.");
+    QVERIFY(adviceForExpiry(capture).startsWith(u"A renewal did not extend the TTL."));
+}
+
+void HoldProofTest::aShorteningRenewalIsNamed()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(workerA, storyKey, storyToken(1));
+    capture.wait(1000);
+    renewTo(capture, "8");
+    capture.wait(1000);
+
+    // Some libraries shorten the TTL instead of releasing the lock.
+    QVERIFY(!adviceForExpiry(capture).contains(u"shortened"));
+    capture.extend(workerA, storyKey, storyToken(1), false);
+    QVERIFY(adviceForExpiry(capture).startsWith(u"A renewal shortened the TTL."));
+}
+
+void HoldProofTest::failedRenewalsKeepTheirRow()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(workerA, storyKey, storyToken(1));
+    for (int round = 0; round < 3; ++round) {
+        capture.wait(100);
+        capture.extend(workerA, storyKey, storyToken(10 + round), false);
+    }
+    for (const char* read : { "GET", "EXISTS" }) {
+        capture.command(workerA, { read, storyKey });
+        capture.command(workerB, { read, storyKey });
+    }
+    capture.release(workerB, storyKey, storyToken(4), false);
+    capture.setNx(workerB, storyKey, storyToken(2));
+    capture.wait(9000);
+    capture.setNx(workerB, storyKey, storyToken(2));
+    capture.release(workerA, storyKey, storyToken(1), false);
+
+    const QString steps = joinedSteps(capture, ShownHold::Expired);
+    QVERIFY2(steps.contains(u"had no effect 3 times"), qPrintable(steps));
+    QVERIFY(notesOf(capture, ShownHold::Expired).contains(u"not shown"));
+}
+
+void HoldProofTest::aDeletedHoldIsShown_data()
+{
+    QTest::addColumn<QByteArray>("command");
+    for (const char* command : { "DEL", "UNLINK", "EXPIRE" })
+        QTest::newRow(command) << QByteArray(command);
+}
+
+void HoldProofTest::aDeletedHoldIsShown()
+{
+    QFETCH(const QByteArray, command);
+    MonitorCapture capture = namedWorkers();
+    capture.setNx(workerA, storyKey, storyToken(1));
+    capture.wait(1000);
+    if (command == "EXPIRE")
+        capture.command("10.0.0.1:2", { command, storyKey, "0" });
+    else
+        capture.command("10.0.0.1:2", { command, storyKey });
+    for (const int token : { 2, 3 }) {
+        capture.setNx(workerB, storyKey, storyToken(token));
+        capture.wait(500);
+        if (token == 3)
+            capture.release(workerA, storyKey, storyToken(1), false);
+        capture.release(workerB, storyKey, storyToken(token));
+    }
+
+    const TraceReport report = storyReportOf(capture);
+    Problem problem = Problem::of(Rule::Misuse, TraceSeverity::Critical, TraceCertainty::Observed);
+    problem.finding = report.findings.value(0);
+    QCOMPARE(problem.finding->kind, TraceFinding::Kind::ForeignRelease);
+    QCOMPARE(shownHoldOf(problem), ShownHold::Lost);
+
+    const QStringList steps = stepsWithoutTimes(stepTableOf(report, ShownHold::Lost));
+    QCOMPARE(steps.value(0), u"a SET NX A acquired, TTL 8.0 s");
+    QVERIFY2(steps.value(1).endsWith(QString::fromLatin1(command) + u" released another's hold"_s),
+        qPrintable(steps.join(u';')));
+    QCOMPARE(steps.constLast(), u"a EVALSHA A had no effect (its hold had ended)");
+}
+
+void HoldProofTest::aPoolsDeleteStaysARelease()
+{
+    MonitorCapture capture = namedWorkers();
+    for (int token = 1; token < 6; ++token) {
+        capture.setNx(workerA, storyKey, storyToken(token));
+        capture.wait(1000);
+        capture.command("10.0.0.1:2", { "DEL", storyKey });
+    }
+
+    const QStringList steps = oddStepsOf(capture);
+    QVERIFY2(steps.size() == 2 && steps.constLast().endsWith(u"DEL released"), qPrintable(steps.join(u';')));
+    QCOMPARE(joinedSteps(capture, ShownHold::Lost), u"");
+}
+
+void HoldProofTest::aPlainWriteHasItsTtl()
+{
+    MonitorCapture capture = namedWorkers();
+    for (int token = 1; token < 6; ++token) {
+        capture.command(workerA, { "SET", storyKey, storyToken(token), "PX", "500" });
+        for (int attempt = 0; attempt < 5; ++attempt) {
+            capture.wait(110);
+            capture.setNx(workerB, storyKey, storyToken(10 + token));
+        }
+        capture.release(workerB, storyKey, storyToken(10 + token));
+    }
+
+    const QString evidence = storyReportOf(capture).findings.value(0).evidence;
+    QVERIFY2(evidence.contains(u"(TTL: 500"), qPrintable(evidence));
 }
 
 QTEST_GUILESS_MAIN(HoldProofTest)
