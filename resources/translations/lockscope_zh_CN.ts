@@ -2778,6 +2778,10 @@
         <source>Diagnose</source>
         <translation>诊断</translation>
     </message>
+    <message>
+        <source>The trace that ended at %1 may have missed problems: %2.</source>
+        <translation>于 %1 结束的跟踪可能遗漏了问题：%2。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
@@ -4584,6 +4588,34 @@
     <message>
         <source>This library always sets a TTL in its current versions. Look for an older version, or for a client that has removed the TTL.</source>
         <translation>此锁组件的当前版本总会设置 TTL。请排查是否使用了旧版本，或有客户端移除了 TTL。</translation>
+    </message>
+    <message>
+        <source>A renewal did not extend the TTL. Check its reply, token, TTL and options, and the user&apos;s ACL. Check whether the work ran twice.</source>
+        <translation>一次续期未能延长 TTL。请检查其回复、令牌、TTL 和选项，以及用户的 ACL。请检查任务是否执行了两次。</translation>
+    </message>
+    <message>
+        <source>A renewal shortened the TTL. Check the value and the unit that it passes. Check whether the work ran twice.</source>
+        <translation>一次续期缩短了 TTL。请检查它传入的数值和单位。请检查任务是否执行了两次。</translation>
+    </message>
+    <message>
+        <source>the lock expired after a release with a wrong token</source>
+        <translation>使用错误的令牌释放后，锁已过期</translation>
+    </message>
+    <message>
+        <source>the lock expires after a release with a wrong token</source>
+        <translation>使用错误的令牌释放后，锁会过期</translation>
+    </message>
+    <message>
+        <source>A client read a TTL of %1 when it was refused, and tried again only when that TTL ended. The lock had been released, and was free for at least %2 of that time.</source>
+        <translation>一个客户端在被拒绝时读到 TTL 为 %1，直到该 TTL 结束才重试。锁此前已被释放，其间至少空闲了 %2。</translation>
+    </message>
+    <message>
+        <source>The client may run on a schedule whose period equals the TTL.</source>
+        <translation>该客户端可能按计划运行，且周期恰好等于 TTL。</translation>
+    </message>
+    <message>
+        <source>Check whether the client sleeps for the TTL that it reads. If so, limit its pause between attempts, or make sure that a release wakes it.</source>
+        <translation>请检查该客户端是否按读到的 TTL 休眠。如果是，请限制两次尝试之间的间隔，或确保释放锁时能唤醒它。</translation>
     </message>
 </context>
 <context>
@@ -16611,6 +16643,10 @@ To declare what is normal for some keys, add lines like these to
         <source>The lock&apos;s value does not identify its holder.</source>
         <translation>锁的值无法标识其持有者。</translation>
     </message>
+    <message>
+        <source>The holder tried to renew, but without success.</source>
+        <translation>持有者曾尝试续期，但未成功。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HolderPicker</name>
@@ -18716,10 +18752,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>自 Lockscope 开始监视以来没有发生事件。</translation>
     </message>
     <message>
-        <source>This client no longer holds the lock, which was acquired again at %1. Select the new row to see the current holder.</source>
-        <translation>此客户端已不再持有该锁。该锁于 %1 被再次获取。选择新的一行可查看当前持有者。</translation>
-    </message>
-    <message>
         <source>Database %1</source>
         <translation>数据库 %1</translation>
     </message>
@@ -18738,6 +18770,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This hold has ended, and the lock has been acquired again since.</source>
         <translation>这次持有已结束，此后该锁又被获取过。</translation>
+    </message>
+    <message>
+        <source>This hold has ended, and the lock was acquired again at %1. Select the new row to see the current holder.</source>
+        <translation>本次持有已结束，该锁已于 %1 被再次获取。选择新行可查看当前持有者。</translation>
     </message>
 </context>
 <context>
@@ -20719,6 +20755,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Diagnose</source>
         <translation>诊断</translation>
+    </message>
+    <message>
+        <source>%1 (observed at %2)</source>
+        <translation>%1（观察于 %2）</translation>
     </message>
 </context>
 <context>
@@ -25574,6 +25614,10 @@ To declare what is normal for some keys, add lines like these to
         <source>traced</source>
         <translation>已追踪</translation>
     </message>
+    <message>
+        <source>unknown at acquisition</source>
+        <translation>获取时的值未知</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Stress</name>
@@ -28808,6 +28852,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>You have selected the new holder.</source>
         <translation>您已选择新持有者。</translation>
+    </message>
+    <message>
+        <source>New token</source>
+        <translation>新令牌</translation>
     </message>
 </context>
 <context>

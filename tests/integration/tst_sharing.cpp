@@ -573,7 +573,7 @@ void SharingTest::theServiceSharesItsSocket()
         = [&unit](const QString& name) { return unit.section(u'\n' + name + u'=', 1).section(u'\n', 0, 0); };
     QCOMPARE(setting(u"Group"_s), u"lockscope");
     QCOMPARE(setting(u"RuntimeDirectoryPreserve"_s), u"yes");
-    QCOMPARE(setting(u"DynamicUser"_s), u"");
+    QCOMPARE(setting(u"DynamicUser"_s), QString());
     QVERIFY(QDir().mkpath(team.cli.path(u"run/"_s + setting(u"RuntimeDirectory"_s))));
     QVERIFY(QDir().mkpath(team.cli.path(u"state/"_s + setting(u"StateDirectory"_s))));
     QString command = setting(u"ExecStart"_s).replace(u"%i"_s, u"orders"_s).remove(u" $OPTIONS"_s);

@@ -76,7 +76,7 @@ void CliPeriodTest::aPatternKeepsItsAbandonedLocks()
             u"no_ttl:lock:import:1,lock:import:2");
     }
     QCOMPARE(
-        periodRulesOf(runPeriodCommand(fixture, "diagnose --key lock:import:* --no-trace --duration 1s --json")), u"");
+        periodRulesOf(runPeriodCommand(fixture, "diagnose --key lock:import:* --no-trace --duration 1s --json")), QString());
 }
 
 void CliPeriodTest::reportsAFlushErrorsAndGroups()

@@ -183,7 +183,7 @@ void PeriodRulesTest::theSuggestedDeclarationEndsTheWarning()
     for (const Problem& problem : found.problems)
         declarations += nextSteps(problem, {}, 10).constLast().declaration;
     declareGroups(declarations.join(u'\n'));
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
 }
 
 void PeriodRulesTest::aSilentLeaderIsReportedAfterHalfOfItsLease()
@@ -193,7 +193,7 @@ void PeriodRulesTest::aSilentLeaderIsReportedAfterHalfOfItsLease()
     locks.put("lock:beat", periodToken(1), 300'000);
     locks.clock.advance(100s);
     locks.ledger.add(locks.report({ locks.traced("lock:beat", 100'000, 2) }));
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
     locks.clock.advance(60s);
     locks.ledger.add(locks.report({ locks.traced("lock:beat", 160'000, 2) }));
     QCOMPARE(periodProblems(locks), u"warning no_handover lock:beat");
@@ -332,12 +332,12 @@ void PeriodRulesTest::aThrottleIsQuiet()
         }
     }
     locks.publish(); // the next review applies the role
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
     QCOMPARE(locks.finder.account().groups({}, nullptr, locks.clock.now()).first().role, LockRole::Throttle);
     AssessedLocks next;
     next.continueFrom(locks, 1s);
     next.put("lock:touch:99", periodToken(99), 24'000);
-    QCOMPARE(periodProblems(next), u"");
+    QCOMPARE(periodProblems(next), QString());
 }
 
 void PeriodRulesTest::applicationDataIsNotReleased()
@@ -378,7 +378,7 @@ void PeriodRulesTest::refusalsBehindAUsualHoldAreNormal()
     locks.end("TASKLOCK_" + periodToken(1), LockEventKind::Released);
     locks.clock.advance(10s);
     locks.ledger.add(locks.report({ refusedLock(locks, key, 30'000, 5) }));
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
     locks.clock.advance(15s);
     locks.ledger.add(locks.report({ refusedLock(locks, key, 45'000, 7) }));
     QCOMPARE(locks.verdict(key).severity, TraceSeverity::Warning);
@@ -395,20 +395,20 @@ void PeriodRulesTest::errorsMustContinue()
     // Clients that send each new script with EVAL after the error.
     sampleErrors(locks, 115, 45, 5);
     sampleErrors(locks, 120, 49, 9);
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
     sampleErrors(locks, 125, 60, 9);
     sampleErrors(locks, 130, 72, 9);
     QCOMPARE(periodProblems(locks), u"warning command_errors Server");
     QVERIFY(incidentToText({ locks.diagnose(nullptr), {}, {} }, false).contains(u"23 NOSCRIPT"));
     sampleErrors(locks, 135, 72, 10);
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
 }
 
 void PeriodRulesTest::refusedWritesAreAProblem()
 {
     AssessedLocks locks;
     locks.status.troubles = { makeTrouble(Trouble::ReadOnlyReplica, {}, QStringLiteral("redis:6379")) };
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
     locks.status.troubles = { makeTrouble(Trouble::TooFewReplicas, {}, QStringLiteral("redis:6379")) };
     QCOMPARE(periodProblems(locks), u"critical writes_refused Server");
     const Incident incident { locks.diagnose(nullptr), {}, {} };
@@ -585,7 +585,7 @@ void PeriodRulesTest::anExpiredLeaderIsReported()
     locks.acquire("lock:beat", periodToken(2), 600'000);
     QCOMPARE(periodProblems(locks), u"info leader_expired lock:beat");
     locks.clock.advance(60s);
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
 }
 
 void PeriodRulesTest::aLeadersNameYieldsToItsGroup()
@@ -679,7 +679,7 @@ void PeriodRulesTest::aDeclarationCoversEveryKeyAndNoOthers()
     locks.ledger.add(locks.report(traced));
     QCOMPARE(periodProblems(locks), u"warning no_handover lock:mail, lock:report");
     declareGroups(nextSteps(locks.diagnose(nullptr).problems.at(0), {}, 10).constLast().declaration);
-    QCOMPARE(periodProblems(locks), u"");
+    QCOMPARE(periodProblems(locks), QString());
 }
 
 void PeriodRulesTest::crossSlotErrorsAreWorthChecking()

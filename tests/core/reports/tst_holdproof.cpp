@@ -234,7 +234,7 @@ void HoldProofTest::aFlushedLockHasNotExpired()
     const HoldStepRow ending = stepTableOf(storyReportOf(capture), ShownHold::Disappeared).rows.value(1);
     QCOMPARE(ending.time, u"+1.0 s");
     QCOMPARE(ending.outcome, u"disappeared by then (in a flush)");
-    QCOMPARE(joinedSteps(capture, ShownHold::Expired), u"");
+    QCOMPARE(joinedSteps(capture, ShownHold::Expired), QString());
 }
 
 void HoldProofTest::aFlushOfAnotherDatabaseEndsNoHold()
@@ -250,7 +250,7 @@ void HoldProofTest::aFlushOfAnotherDatabaseEndsNoHold()
 
     QCOMPARE(joinedSteps(capture, ShownHold::Odd),
         u"a SET NX A acquired, TTL 8.0 s;a EVALSHA A renewed, TTL 8.0 s;a EVALSHA A released");
-    QCOMPARE(joinedSteps(capture, ShownHold::Lost), u"");
+    QCOMPARE(joinedSteps(capture, ShownHold::Lost), QString());
 }
 
 void HoldProofTest::theShownHoldEndedAsTheProblemSays()
@@ -435,12 +435,12 @@ void HoldProofTest::theNotesTellOfRenewals()
         capture.wait(1000);
         capture.extend(workerA, storyKey, storyToken(1));
     }
-    QCOMPARE(notesOf(capture, ShownHold::Current), u"");
+    QCOMPARE(notesOf(capture, ShownHold::Current), QString());
 
     MonitorCapture shortened = capture;
     shortened.command(workerA, { "PEXPIRE", storyKey, "2000" });
     shortened.wait(3000);
-    QCOMPARE(notesOf(shortened, ShownHold::Expired), u"");
+    QCOMPARE(notesOf(shortened, ShownHold::Expired), QString());
 
     capture.wait(5000);
     QCOMPARE(notesOf(capture, ShownHold::Current), u"The holder stopped renewing after +3.0 s.");
@@ -731,7 +731,7 @@ void HoldProofTest::aPoolsDeleteStaysARelease()
 
     const QStringList steps = oddStepsOf(capture);
     QVERIFY2(steps.size() == 2 && steps.constLast().endsWith(u"DEL released"), qPrintable(steps.join(u';')));
-    QCOMPARE(joinedSteps(capture, ShownHold::Lost), u"");
+    QCOMPARE(joinedSteps(capture, ShownHold::Lost), QString());
 }
 
 void HoldProofTest::aPlainWriteHasItsTtl()
