@@ -75,8 +75,8 @@ void CliPeriodTest::aPatternKeepsItsAbandonedLocks()
         QCOMPARE(periodRulesOf(runPeriodCommand(fixture, "diagnose lock:import:* --no-trace --duration 2s --json")),
             u"no_ttl:lock:import:1,lock:import:2");
     }
-    QCOMPARE(
-        periodRulesOf(runPeriodCommand(fixture, "diagnose --key lock:import:* --no-trace --duration 1s --json")), QString());
+    QCOMPARE(periodRulesOf(runPeriodCommand(fixture, "diagnose --key lock:import:* --no-trace --duration 1s --json")),
+        QString());
 }
 
 void CliPeriodTest::reportsAFlushErrorsAndGroups()

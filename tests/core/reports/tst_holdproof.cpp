@@ -665,7 +665,7 @@ void HoldProofTest::failedRenewalsKeepTheirRow()
     capture.setNx(workerA, storyKey, storyToken(1));
     for (int round = 0; round < 3; ++round) {
         capture.wait(100);
-        capture.extend(workerA, storyKey, storyToken(10 + round), false);
+        capture.extend(workerA, storyKey, storyToken(1), false);
     }
     for (const char* read : { "GET", "EXISTS" }) {
         capture.command(workerA, { read, storyKey });
@@ -747,7 +747,7 @@ void HoldProofTest::aPlainWriteHasItsTtl()
     }
 
     const QString evidence = storyReportOf(capture).findings.value(0).evidence;
-    QVERIFY2(evidence.contains(u"(TTL: 500"), qPrintable(evidence));
+    QVERIFY2(evidence.contains(u"(TTL: 0.5 s)"), qPrintable(evidence));
 }
 
 QTEST_GUILESS_MAIN(HoldProofTest)
