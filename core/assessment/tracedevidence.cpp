@@ -87,6 +87,35 @@ void keepEarlierGroupFacts(HoldEvidence& later, const HoldEvidence& earlier)
     }
 }
 
+void keepEarlierSignOfLife(HoldEvidence& later, const HoldEvidence& earlier)
+{
+    const bool hasTracedSign = later.quietSince != unknownTime && later.lastSign != unknownTime;
+    if (!hasTracedSign && (later.isExtendedByOthers || earlier.isExtendedByOthers)) {
+        later.isExtendedByOthers = true;
+        later.lastSign = unknownTime;
+        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
+    }
+
+    // A renewal does not change how long the trace has looked for waiters.
+    if (later.quietSince == unknownTime && later.lastSign != unknownTime && later.hasOnlyReaders)
+        later.quietSince = earlier.quietSince;
+    if (later.lastSign != unknownTime || later.isExtendedByOthers)
+        return;
+
+    if (!showsRenewal(DeadlineReading::of(earlier), DeadlineReading::of(later), later.observedUntil)) {
+        later.lastSign = earlier.lastSign;
+        later.isLastSignEstimated = earlier.isLastSignEstimated;
+        later.wasRenewed = earlier.wasRenewed;
+        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
+    } else {
+        // The lock was renewed between the two observations.
+        const SteadyTime byLease = later.isLeaseFromHolder ? later.deadline - later.lease : unknownTime;
+        later.lastSign = std::min(std::max(byLease, earlier.observedUntil), later.observedUntil);
+        later.isLastSignEstimated = !later.isLeaseFromHolder;
+        later.wasRenewed = true;
+    }
+}
+
 void keepEarlierHolders(HoldEvidence& later, const HoldEvidence& earlier)
 {
     for (const TracedHolder& holder : earlier.holders) {
@@ -182,29 +211,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.longestHold = std::max(later.longestHold, earlier.longestHold);
     later.renewalInterval = later.renewalInterval > 0ms ? later.renewalInterval : earlier.renewalInterval;
     later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
-    const bool hasTracedSign = later.quietSince != unknownTime && later.lastSign != unknownTime;
-    if (!hasTracedSign && (later.isExtendedByOthers || earlier.isExtendedByOthers)) {
-        later.isExtendedByOthers = true;
-        later.lastSign = unknownTime;
-        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
-    }
-    // A renewal does not change how long the trace has looked for waiters.
-    if (later.quietSince == unknownTime && later.lastSign != unknownTime && later.hasOnlyReaders)
-        later.quietSince = earlier.quietSince;
-    if (later.lastSign != unknownTime || later.isExtendedByOthers)
-        return later;
-    if (!showsRenewal(DeadlineReading::of(earlier), DeadlineReading::of(later), later.observedUntil)) {
-        later.lastSign = earlier.lastSign;
-        later.isLastSignEstimated = earlier.isLastSignEstimated;
-        later.wasRenewed = earlier.wasRenewed;
-        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
-    } else {
-        // The lock was renewed between the two observations.
-        const SteadyTime byLease = later.isLeaseFromHolder ? later.deadline - later.lease : unknownTime;
-        later.lastSign = std::min(std::max(byLease, earlier.observedUntil), later.observedUntil);
-        later.isLastSignEstimated = !later.isLeaseFromHolder;
-        later.wasRenewed = true;
-    }
+    keepEarlierSignOfLife(later, earlier);
     return later;
 }
 

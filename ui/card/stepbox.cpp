@@ -150,7 +150,7 @@ void StepBox::placeButtons()
     if (std::ranges::all_of(unplaced, &QWidget::isHidden))
         return;
 
-    std::ranges::stable_partition(unplaced, std::not_fn(&QWidget::isHidden));
+    std::stable_partition(unplaced.begin(), unplaced.end(), std::not_fn(&QWidget::isHidden));
     for (QPushButton* button : std::as_const(unplaced)) {
         m_buttons->layout()->removeWidget(button);
         m_buttons->layout()->addWidget(button);
