@@ -16873,8 +16873,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1（无法访问）</translation>
     </message>
     <message>
-        <source>The old holder reacquired the lock after %1, so it is still running.</source>
-        <translation>原持有者在 %1后重新获取了锁，说明其仍在运行。</translation>
+        <source>The old token was back after %1. Unless the server has restarted or failed over, its holder is still running.</source>
+        <translation>原令牌在 %1后再次出现。除非服务器发生了重启或故障转移，否则其持有者仍在运行。</translation>
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>

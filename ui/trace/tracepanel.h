@@ -20,6 +20,7 @@ class MessageStrip;
 class Session;
 class SessionTrace;
 class TraceFindingCard;
+struct Problem;
 
 /// The clients and findings of some locks in the session's trace, and the buttons that ask for a new trace and stop
 /// it. A single key is traced with its wait chain; anything else needs a trace of all locks. Without a trace, it

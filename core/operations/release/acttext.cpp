@@ -295,7 +295,9 @@ QString nextHolderText(const NextHolder& next)
     case NextHolder::Kind::Other:
         return ImpactText::tr("The lock was acquired by %2 after %1.").arg(after, who);
     case NextHolder::Kind::SameAgain:
-        return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
+        return ImpactText::tr("The old token was back after %1. Unless the server has restarted or failed over, its "
+                              "holder is still running.")
+            .arg(after);
     case NextHolder::Kind::Unidentified:
         if (next.token.isEmpty())
             return ImpactText::tr("A client acquired the lock within %1, but its token could not be read in time.")

@@ -432,6 +432,7 @@ void TracePanelTest::aFindingMovesNeitherTheTableNorTheChart()
 
     QSet<int> tableTops;
     QSet<int> chartTops;
+    bool hasShownTotals = false;
     const auto sampleUntil = [&](const auto& isDone) {
         return ui.waitUntil([&] {
             waiter.tryLock("lock:payout", ContendedLock::waiterToken);
@@ -440,6 +441,7 @@ void TracePanelTest::aFindingMovesNeitherTheTableNorTheChart()
             if (const auto* table = page->findChild<QTreeWidget*>(u"clientRows"_s); table && table->isVisible())
                 tableTops += table->mapTo(&ui.page(), QPoint()).y();
             chartTops += page->findChild<StoryView*>()->y();
+            hasShownTotals = hasShownTotals || visibleText(ui.page()).contains(u"All locks: ");
             return isDone();
         });
     };
@@ -449,6 +451,7 @@ void TracePanelTest::aFindingMovesNeitherTheTableNorTheChart()
     };
     QVERIFY2(sampleUntil(warns), qPrintable(visibleText(ui.page())));
     QVERIFY2(chartTops.size() == 1, qPrintable(QDebug::toString(chartTops)));
+    QVERIFY(!hasShownTotals);
     QVERIFY(ui.cancel() && sampleUntil(warns));
     keepPicture(ui.host.shell, u"trace-finding"_s);
     QCOMPARE(tableTops.size(), 1);
