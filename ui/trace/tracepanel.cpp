@@ -307,7 +307,7 @@ void TracePanel::showSummary(const TraceReport& report)
     });
 
     // Below the results of one lock, the totals of the whole trace are detail. Until it ends, they would come and go.
-    const bool isRunning = m_trace.flow().step() == TraceFlow::Step::Running;
+    const bool isRunning = !report.isFinal && m_trace.flow().step() == TraceFlow::Step::Running;
     const bool hasOwnResults = !isCutShort && !(m_tables.isEmpty() && m_cards.isEmpty());
     const bool isDetail = !m_locks.isEverything() && (isRunning || hasOwnResults);
     m_summaryFold->setVisible(isDetail);
