@@ -73,7 +73,7 @@ QStringList CliStressVerdictsTest::arguments(const QStringList& options, const Q
     QFile::remove(m_cli->path(u"runs"_s));
     const QString prelude = uR"sh(
         echo >>"$RUNS"; run=0; while read -r; do run=$((run + 1)); done <"$RUNS"
-        key=export token=t$RANDOM$RANDOM$run
+        key=export token=t${RANDOM}x${RANDOM}x$run # ten digits in a row can look like a time
         exec 3<>/dev/tcp/$REDIS_HOST/$REDIS_PORT
         answer() {
             local left; IFS=$'\r' read -r reply _ <&3
