@@ -29,6 +29,17 @@ AnswerRank answerRankOf(const OutlineRow& row)
     return row.problem && row.problem->hasEnded() ? AnswerRank::Past : AnswerRank::Lead;
 }
 
+/// Whether the problem says no more than that one of the slow holds is long.
+bool isAboutAnotherSlowHold(const OutlineRow& row, std::span<const GroupTrend> groups)
+{
+    if (!row.isProblem() || row.problem->keys.size() != 1 || !row.problem->possibleCycle.isEmpty())
+        return false;
+
+    const bool isAboutLength = row.problem->rule == Rule::LongerThanPeers || row.problem->rule == Rule::NoHandover;
+    const auto trend = std::ranges::find(groups, row.place, &GroupTrend::place);
+    return isAboutLength && trend != groups.end() && !trend->hasOtherKeys && trend->slow.explains(trend->unchangedMs);
+}
+
 /// Reentrant locks are hashes, whose token names a thread.
 bool repeatsItsTokens(FamilyId id)
 {
@@ -190,7 +201,9 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
 {
     QSet<LockPlace> explained;
     for (const OutlineRow& row : reading.outline.rows()) {
-        for (qsizetype i = 0; row.isProblem() && i < std::min<qsizetype>(row.problem->keys.size(), 50); ++i)
+        if (!row.isProblem() || isAboutAnotherSlowHold(row, reading.groups))
+            continue;
+        for (qsizetype i = 0; i < std::min<qsizetype>(row.problem->keys.size(), 50); ++i)
             explained.insert({ row.problem->database, groupPatternOf(row.problem->keys.at(i)) });
     }
 
@@ -222,6 +235,18 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
     for (const GroupNews& news : all) {
         if (!explained.contains(news.group.place))
             addAnswersOfGroup(entries, reading, news);
+    }
+}
+
+/// If each slow hold raises a problem of its own, the entry about all of them keeps the line still.
+void rankSlowHoldProblems(QList<AnswerEntry>& entries, const AnswerReading& reading)
+{
+    for (AnswerEntry& entry : entries) {
+        const auto describesItsGroup = [&entry](const AnswerEntry& other) {
+            return other.isNote() && other.rank >= AnswerRank::SlowHolds && other.row.place == entry.row.place;
+        };
+        if (isAboutAnotherSlowHold(entry.row, reading.groups) && std::ranges::any_of(entries, describesItsGroup))
+            entry.rank = AnswerRank::SlowHoldProblem;
     }
 }
 
@@ -305,6 +330,7 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
         entries += statusEntry(AnswerRank::Unknown, { AnswerWords::tr("Unknown"), tallySentence(reading.tally) });
     } else {
         addGroupAnswers(entries, reading);
+        rankSlowHoldProblems(entries, reading);
         if (reading.tally.quietSinceMs != 0) {
             const ProblemTally quiet { .state = ProblemTally::State::Incomplete,
                 .quietSinceMs = reading.tally.quietSinceMs };

@@ -22,6 +22,7 @@ enum class AnswerRank : quint8 {
     DatedCause, ///< a trace has explained why clients waited
     Waiting,
     Slowdown,
+    SlowHoldProblem, ///< comes and goes with each of the slow holds that the next two ranks describe
     SlowHolds, ///< see SlowSpell
     Cause, ///< a trace has explained why clients wait now
     Standstill, ///< no lock at all is acquired

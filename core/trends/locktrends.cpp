@@ -108,7 +108,7 @@ void LockTrends::removeGroup(const LockPlace& place, const LockPlace& heir)
 {
     for (ActivityLog& log : m_logs)
         log.merge(place, heir);
-    m_slowdowns.remove(place);
+    m_pasts.remove(place);
 }
 
 /// Afterwards, `current` has exactly the places of m_groups.
@@ -193,10 +193,8 @@ void LockTrends::sample(const TrendReading& reading)
         next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
         next.waiting = continuedWaiting(group, now, elapsed);
-        if (next.role == LockRole::Mutex && !reading.isPolling) {
+        if (next.role == LockRole::Mutex && !reading.isPolling)
             next.slow = group.slow;
-            next.longHolds = next.hasOtherKeys ? LongHoldRun() : group.longHolds;
-        }
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
@@ -243,7 +241,7 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
 
     for (GroupTrend& trend : m_groups) {
         const GroupSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : GroupSums();
-        SlowdownFinder& finder = m_slowdowns[trend.place];
+        auto& [finder, longHolds] = m_pasts[trend.place];
         if (m_areHoldsTimed)
             finder.add(sums.lengths, m_endMs, countedSeconds * 1000);
         else
@@ -256,23 +254,25 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
 
         const bool isOneMutex = trend.role == LockRole::Mutex && !trend.place.second.isEmpty();
         const bool hasNewHolds = m_areHoldsTimed && isOneMutex && sums.lengths.count() > 0;
-        if (hasNewHolds)
-            trend.longHolds.add(sums, trend.slow.isOngoing());
+        if (!isOneMutex || trend.hasOtherKeys)
+            longHolds = {};
+        else if (hasNewHolds)
+            longHolds.add(sums, m_endMs, trend.slow.isOngoing());
 
-        const bool isLongAgain = m_areHoldsTimed && trend.longHolds.isContinuedBy(trend.unchangedMs);
+        const bool isLongAgain = m_areHoldsTimed && longHolds.isContinuedBy(trend.unchangedMs);
         if (hasNewHolds || isLongAgain || trend.slow.isOngoing())
-            trend.slow.follow(log(ActivityPeriod::TwoMinutes), trend.place, trend.longHolds, isLongAgain);
+            trend.slow.follow(log(ActivityPeriod::TwoMinutes), trend.place, longHolds, isLongAgain);
     }
 }
 
-void LockTrends::continueSlowdowns(const QHash<LockPlace, SlowdownFinder>& recorded)
+void LockTrends::continueSlowdowns(const QHash<LockPlace, HoldPast>& recorded)
 {
     if (recorded.isEmpty() || std::exchange(m_hasContinuedSlowdowns, true) || m_endMs - m_countedSinceMs > 60'000)
         return;
 
-    m_slowdowns.insert(recorded);
-    for (auto finder = recorded.cbegin(); finder != recorded.cend(); ++finder)
-        m_slowdowns[finder.key()].interrupt();
+    m_pasts.insert(recorded);
+    for (auto past = recorded.cbegin(); past != recorded.cend(); ++past)
+        m_pasts[past.key()].finder.interrupt();
 }
 
 qint64 LockTrends::waitingClients(const ProblemTally& tally) const
@@ -314,6 +314,13 @@ std::optional<double> LockTrends::currentRate() const
         counted += second->acquisitions >= 0 ? 1 : 0;
     }
     return sum / counted;
+}
+
+qint64 LockTrends::quietSinceMs() const
+{
+    const qint64 sinceMs = m_isCounting ? m_rhythm.quietSinceMs() : 0;
+    const auto explainsPause = [&](const GroupTrend& group) { return group.slow.explains(m_endMs - sinceMs); };
+    return std::ranges::any_of(m_groups, explainsPause) ? 0 : sinceMs;
 }
 
 qsizetype LockTrends::quietGroupCount() const

@@ -27,7 +27,6 @@ struct GroupTrend {
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
     WaitingSpell waiting {};
     SlowSpell slow {}; ///< only of a mutex
-    LongHoldRun longHolds {}; ///< likewise, and only of a single key
     qint64 unchangedMs = 0; ///< for which a lock has been held while no hold began or ended
 
     /// The pattern, or the key if the group has had only one.
@@ -72,7 +71,7 @@ public:
 
     /// Continues what a recording has shown until countedSinceMs(), so that a slowdown that began before the watch is
     /// not taken for the usual. Only the first call with any group has an effect, and only in the first minute.
-    void continueSlowdowns(const QHash<LockPlace, SlowdownFinder>& recorded);
+    void continueSlowdowns(const QHash<LockPlace, HoldPast>& recorded);
 
     /// A group keeps its index, and new groups are appended. A group is removed if it has become part of a declared
     /// group. One that was used at most once, and has no held lock or problem, also makes room for a new one.
@@ -82,8 +81,8 @@ public:
     [[nodiscard]] qsizetype totalsSpan() const;
     /// Acquisitions of all locks per second. Rare ones are averaged over a longer time. Empty while nothing is counted.
     [[nodiscard]] std::optional<double> currentRate() const;
-    /// As GroupTrend::quietSinceMs, for all locks.
-    [[nodiscard]] qint64 quietSinceMs() const { return m_isCounting ? m_rhythm.quietSinceMs() : 0; }
+    /// As GroupTrend::quietSinceMs, for all locks. A pause that one of several slow holds explains does not count.
+    [[nodiscard]] qint64 quietSinceMs() const;
     [[nodiscard]] bool isObserved() const { return m_isObserved; } ///< during the latest second
     [[nodiscard]] bool areHoldsTimed() const { return m_areHoldsTimed; } ///< likewise; polling cannot time them
     [[nodiscard]] qsizetype quietGroupCount() const;
@@ -110,7 +109,7 @@ private:
 
     std::vector<GroupTrend> m_groups;
     GroupActivities m_unsampled; // of readings that came too early for a sample
-    QHash<LockPlace, SlowdownFinder> m_slowdowns;
+    QHash<LockPlace, HoldPast> m_pasts;
     ActivityRhythm m_rhythm; // of all groups
     std::deque<DeploymentSecond> m_totals;
     std::optional<SteadyTime> m_sampledUntil;

@@ -141,19 +141,22 @@ private:
     std::vector<qint64> m_heldUntilMs; // by lock
 };
 
-/// Passes the ended holds of one group to a finder by the second, as a watch would have.
-SlowdownFinder replayedSlowdownFinder(
-    std::vector<const HeldInterval*>& holds, const SummedPeriod& observed, bool wasPolled)
+/// Adds the ended holds of one group by the second, as a watch would have.
+HoldPast replayedHoldPast(std::vector<const HeldInterval*>& holds, const SummedPeriod& observed, bool wasPolled)
 {
     std::ranges::sort(holds, {}, &HeldInterval::untilMs);
-    SlowdownFinder finder;
+    HoldPast past;
     qint64 passedMs = holds.front()->untilMs / 1000 * 1000;
     const auto passUntil = [&](qint64 untilMs, const HoldSums& sums) {
         // A history does not say when it was polled, but polling times no hold exactly.
         if (observed.observedMs(passedMs, untilMs) < untilMs - passedMs || (wasPolled && sums.isEstimated()))
-            finder.interrupt();
+            past.finder.interrupt();
         else if (untilMs > passedMs)
-            finder.add(sums.lengths, untilMs, untilMs - passedMs);
+            past.finder.add(sums.lengths, untilMs, untilMs - passedMs);
+
+        const bool wouldRunBeNoted = past.longHolds.holds.count() > 1;
+        if (sums.lengths.count() > 0)
+            past.longHolds.add(sums, untilMs, wouldRunBeNoted);
         passedMs = untilMs;
     };
 
@@ -165,7 +168,7 @@ SlowdownFinder replayedSlowdownFinder(
         passUntil(std::min(passedMs + 1000, observed.endMs), second);
     }
     passUntil(observed.endMs, {});
-    return finder;
+    return past;
 }
 
 /// A slowdown may have begun long before a period. The traffic in that period's `history` decides how much is read to
@@ -217,7 +220,7 @@ QList<ActivityRow> recordedSlowdownRows(const LockHistory& history, qint64 endMs
         if (holds.ended.empty() || holds.group.role != LockRole::Mutex)
             continue;
 
-        const QList<Slowdown> slowdowns = replayedSlowdownFinder(holds.ended, observed, history.wasPolled).slowdowns();
+        const QList<Slowdown> slowdowns = replayedHoldPast(holds.ended, observed, history.wasPolled).finder.slowdowns();
         for (const Slowdown& slowdown : slowdowns)
             rows.append({ .group = holds.group, .slowdown = slowdown });
     }
@@ -255,17 +258,16 @@ RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& histo
             byLock[hold.lock]->push_back(&hold);
     }
 
-    QHash<LockPlace, SlowdownFinder> finders;
+    QHash<LockPlace, HoldPast> pasts;
     const SummedPeriod observed { .endMs = log.endMs(), .gaps = gapsOf(history, history.firstMs) };
     for (auto& [place, holds] : byGroup) {
         if (holds.empty())
             continue;
         ActivityGroup group = log.entries().value(place).group;
-        group.slowdowns
-            = finders.insert(place, replayedSlowdownFinder(holds, observed, history.wasPolled))->slowdowns();
+        group.slowdowns = pasts.insert(place, replayedHoldPast(holds, observed, history.wasPolled))->finder.slowdowns();
         log.add(group, log.lastBar(), {});
     }
-    return { std::move(log), finders };
+    return { std::move(log), pasts };
 }
 
 RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs)

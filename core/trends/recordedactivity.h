@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "trends/activitylog.h"
+#include "trends/slowspell.h"
 
 #include <functional>
 
@@ -16,7 +16,7 @@ struct LockHistory;
 /// A value.
 struct RecordedActivity {
     ActivityLog log = ActivityLog();
-    QHash<LockPlace, SlowdownFinder> finders {}; ///< for LockTrends::continueSlowdowns()
+    QHash<LockPlace, HoldPast> pasts {}; ///< for LockTrends::continueSlowdowns()
 };
 /// Adds the slowdowns to `log`. `history` should begin before the period, to show the usual holds. Any thread.
 [[nodiscard]] RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& history);

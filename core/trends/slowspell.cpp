@@ -2,6 +2,7 @@
 #include "trends/slowspell.h"
 
 #include "assessment/advice/slowholds.h"
+#include "assessment/thresholds.h"
 
 #include <algorithm>
 #include <cmath>
@@ -16,6 +17,7 @@ namespace {
 constexpr qint64 busyShareSpanMs = 30'000;
 /// In the first seconds of a watch, a short burst would be most of the time.
 constexpr qint64 shortestBusyShareSpanMs = 20'000;
+constexpr qint64 noLongHoldMs = std::numeric_limits<qint32>::max();
 
 /// The division of a trace, with the time held in place of the time waited.
 SlowHolds slowHoldsByTimeHeld(const HoldLengths& lengths)
@@ -102,29 +104,35 @@ bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, other
 /// No hold is long until enough usual ones are known.
 qint64 leastLongHoldMs(const HoldLengths& usual)
 {
-    constexpr qint64 leastUsualHolds = 6;
+    constexpr qint64 leastUsualHolds = 3;
+    constexpr qint64 mostHoldsWithoutOutlier = 5;
     // A Slowdown sees enough of shorter holds within half a minute.
     constexpr qint64 shortestLongHoldMs = 4000;
     if (usual.count() < leastUsualHolds)
-        return std::numeric_limits<qint32>::max();
+        return noLongHoldMs;
 
-    // The longest hold is left out, so that one hung worker does not hide a slow one.
-    const int percent = int(std::min<qint64>(100 * (usual.count() - 1) / usual.count(), 98));
+    // The longest of many holds is left out, so that one hung worker does not hide a slow one.
+    const qint64 outliers = usual.count() > mostHoldsWithoutOutlier ? 1 : 0;
+    const int percent = int(std::min<qint64>(100 * (usual.count() - outliers) / usual.count(), 98));
     return std::max(slowHoldMs(usual.percentileMs(percent)), shortestLongHoldMs);
 }
 
 } // namespace
 
-void LongHoldRun::add(const HoldSums& ended, bool isNoted)
+void LongHoldRun::add(const HoldSums& ended, qint64 wallMs, bool isNoted)
 {
     // Like a Slowdown, a run becomes the usual after two hours.
     constexpr qint64 longestRunMs = 2 * 3'600'000LL;
 
     // An estimated length may be that of several holds.
-    if (!ended.isEstimated() && ended.lengths.below(leastLongHoldMs(usual)).count() == 0) {
-        holds.add(ended.lengths);
-    } else {
-        usual.add(ended.lengths);
+    const qint64 leastLongMs = ended.isEstimated() ? noLongHoldMs : leastLongHoldMs(usual);
+    const HoldLengths longOnes = ended.lengths.atLeast(leastLongMs);
+    usual.add(ended.lengths.below(leastLongMs));
+
+    if (longOnes.count() > 0) {
+        holds.add(longOnes);
+        latestMs = wallMs;
+    } else if (wallMs - latestMs > std::min(holds.medianMs(), busyShareSpanMs / 2)) {
         usual.add(isNoted ? HoldLengths() : holds);
         holds = {};
     }
@@ -133,6 +141,13 @@ void LongHoldRun::add(const HoldSums& ended, bool isNoted)
 }
 
 bool LongHoldRun::isContinuedBy(qint64 heldMs) const { return holds.count() > 0 && heldMs >= leastLongHoldMs(usual); }
+
+bool SlowSpell::explains(qint64 heldMs) const
+{
+    // Longer holds may have been stuck locks that an operator released.
+    const bool didHoldersRelease = slowMs < threshold::quickestOperator.count();
+    return isOngoing() && didHoldersRelease && heldMs <= threshold::unusualHoldFactor * slowMs;
+}
 
 void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued)
 {

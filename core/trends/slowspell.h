@@ -8,16 +8,23 @@ namespace lockscope {
 /// The live holds are those that ended within this time.
 inline constexpr qint64 liveHoldsMs = 45'000;
 
-/// The latest holds of a lock, if each took seconds, and far longer than the earlier ones. Such holds leave no room for
-/// usual ones between them, and a Slowdown would need minutes to see enough of them. A value.
+/// The latest long holds of a lock, if each took seconds, and far longer than the earlier ones. Such holds leave little
+/// room for usual ones between them, and a Slowdown would need minutes to see enough of them. A value.
 struct LongHoldRun {
     HoldLengths usual {};
-    HoldLengths holds {}; ///< empty if the latest hold was usual
+    HoldLengths holds {}; ///< empty once usual holds have followed for as long as one of these took
+    qint64 latestMs = 0; ///< when the last of `holds` ended; wall clock
 
     /// Adds the holds that have just ended. A run that `isNoted` by a SlowSpell is not learned as usual when it ends.
-    void add(const HoldSums& ended, bool isNoted);
+    void add(const HoldSums& ended, qint64 wallMs, bool isNoted);
     /// Whether the run has a hold, and a current hold of this age belongs to it too.
     [[nodiscard]] bool isContinuedBy(qint64 heldMs) const;
+};
+
+/// What the earlier holds of a group have shown. A watch continues that of a recording. A value.
+struct HoldPast {
+    SlowdownFinder finder {};
+    LongHoldRun longHolds {}; ///< only of a mutex with a single key
 };
 
 /// The latest time in which the busiest key of a group was mostly held, and mostly by a few far longer holds. Unlike a
@@ -31,6 +38,8 @@ struct SlowSpell {
     qint64 usualMs = 0;
 
     [[nodiscard]] bool isOngoing() const { return fromMs != 0 && endedMs == 0; }
+    /// Whether the spell lasts, and a current hold of this age is just another of its slow holds.
+    [[nodiscard]] bool explains(qint64 heldMs) const;
     /// Call it after each addition to `log`, which must have the shortest period. `isRunContinued` is as
     /// LongHoldRun::isContinuedBy(), for the current hold.
     void follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued);

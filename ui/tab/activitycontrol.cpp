@@ -26,7 +26,7 @@ ActivityControl::ActivityControl(
           [this](const Reading& job) {
               m_recorded = job;
               if (job.part.endMs == m_sampler.trends().countedSinceMs())
-                  m_sampler.trends().continueSlowdowns(job.activity.finders);
+                  m_sampler.trends().continueSlowdowns(job.activity.pasts);
               refresh();
           })
     , m_summing(this, &ActivityControl::sum, [this](const Summing& job) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 #include "problemlines/answerentries.h"
+#include "recording/lockhistory.h"
 #include "support/busyshop.h"
 #include "support/tracedcapture.h"
+#include "trends/recordedactivity.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
@@ -87,7 +89,9 @@ public:
     [[nodiscard]] QList<AnswerEntry> entries() const
     {
         using enum ProblemTally::State;
-        const ProblemTally tally { .state = m_wasAllTraced ? Complete : Incomplete, .groups = { .working = working } };
+        const ProblemTally tally { .state = m_wasAllTraced ? Complete : Incomplete,
+            .groups = { .working = working },
+            .quietSinceMs = seesStandstill ? shop.trends.quietSinceMs() : 0 };
         return answerEntries({ m_outline, shop.report, shop.table(), tally, shop.trends.groups(), causes });
     }
     [[nodiscard]] AnswerNote line() const { return entries().constFirst().note; }
@@ -102,6 +106,8 @@ public:
     double spread = 0.1; ///< by which holds and pauses vary
     qint64 periodMs = 0; ///< if set, all workers start together at this interval, instead of pausing
     bool isLeader = false;
+    bool seesStandstill = false;
+    std::optional<Rule> longHoldRule; ///< if set, reports each hold from its 15th second on
     qsizetype working = 1;
     BusyShop shop;
     TracedCauses causes;
@@ -184,6 +190,16 @@ private:
         }
     }
 
+    void reportLongHold()
+    {
+        shop.report.problems.clear();
+        if (m_holder >= 0 && m_nowMs - m_heldSinceMs >= 15'000) {
+            shop.report.problems = { Problem::of(*longHoldRule, TraceSeverity::Warning, TraceCertainty::Probable) };
+            shop.report.problems.front().keys = { key };
+        }
+        updateOutline();
+    }
+
     void sample()
     {
         shop.holds.clear();
@@ -192,6 +208,8 @@ private:
         shop.wallMs = BusyShop::startMs + m_nowMs - 1000;
         shop.tick();
         causes.follow(shop.trends);
+        if (longHoldRule)
+            reportLongHold();
 
         waitingNotes += shop.trends.waitingClients({}) > 0 ? 1 : 0;
         const AnswerNote note = line();
@@ -214,6 +232,16 @@ private:
 QList<LineWorker> healthyLineWorkers() { return { {}, {}, {} }; }
 QList<LineWorker> oneSlowLineWorker() { return { {}, {}, { 900 } }; }
 QList<LineWorker> saturatingLineWorkers() { return { { 300, 50 }, { 300, 50 }, { 300, 50 } }; }
+
+/// A task that starts every 5 s has held its lock for 1.2 s each time.
+LineStage periodicLineStage(int seconds)
+{
+    LineStage stage({ { 1200 } }, false);
+    stage.periodMs = 5000;
+    stage.spread = 0.02;
+    stage.run(seconds);
+    return stage;
+}
 
 /// One worker has brief and long jobs, so nobody waits.
 void runUnevenSingleWorker(LineStage& stage, int seconds)
@@ -255,6 +283,12 @@ private Q_SLOTS:
     void waitingOutlastsEvenlyLongHolds();
     void aSlowPeriodicTaskLeadsAndLeaves_data();
     void aSlowPeriodicTaskLeadsAndLeaves();
+    void aFewUsualHoldsSuffice();
+    void aRecordingShowsTheUsualHolds();
+    void slowHoldsLeadTheirOwnProblems_data();
+    void slowHoldsLeadTheirOwnProblems();
+    void otherProblemsLeadSlowHolds_data();
+    void otherProblemsLeadSlowHolds();
     void aHealthyPeriodicTaskGetsNoNote();
     void aRunningTraceDoesNotOutlastTheTrouble_data();
     void aRunningTraceDoesNotOutlastTheTrouble();
@@ -609,10 +643,7 @@ void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves_data()
 void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves()
 {
     QFETCH(const qint64, slowMs);
-    LineStage stage({ { 1200 } }, false);
-    stage.periodMs = 5000;
-    stage.spread = 0.02;
-    stage.run(59);
+    LineStage stage = periodicLineStage(59);
 
     for (int round = 0; round < 2; ++round) {
         stage.workers[0].holdMs = slowMs;
@@ -628,6 +659,104 @@ void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves()
         stage.run(120);
         QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
     }
+}
+
+void WaitingLineTest::aFewUsualHoldsSuffice()
+{
+    for (const int usualHolds : { 3, 4, 5 }) {
+        LineStage stage = periodicLineStage(usualHolds * 5 - 1);
+        stage.workers[0].holdMs = 12'000;
+        QVERIFY2(stage.secondsUntil(u"Slow holds"_s, 30) <= 30, qPrintable(stage.texts.join(u'\n')));
+    }
+}
+
+void WaitingLineTest::aRecordingShowsTheUsualHolds()
+{
+    // The task has been slow for a minute when the watch begins, or has always been.
+    for (const qint32 usualMs : { 1200, 12'000 }) {
+        LockHistory history;
+        history.locks.emplace_back().key = "lock:stock";
+        history.firstMs = BusyShop::startMs - 600'000;
+        history.lastMs = BusyShop::startMs;
+        for (qint64 ms = history.firstMs; ms < history.lastMs; ms += 15'000) {
+            const qint32 heldMs = ms < history.lastMs - 60'000 ? usualMs : 12'000;
+            history.intervals.push_back({ .fromMs = ms,
+                .untilMs = ms + heldMs,
+                .ended = HoldEnd::Released,
+                .isFromKnown = true,
+                .measuredMs = heldMs });
+        }
+
+        LineStage stage = periodicLineStage(0);
+        stage.workers[0].holdMs = 12'000;
+        stage.run(2);
+        const ActivityLog log = recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs);
+        stage.shop.trends.continueSlowdowns(withRecordedSlowdowns(log, history).pasts);
+        QCOMPARE(stage.secondsUntil(u"Slow holds"_s, 28) <= 28, usualMs == 1200);
+    }
+}
+
+void WaitingLineTest::slowHoldsLeadTheirOwnProblems_data()
+{
+    QTest::addColumn<Rule>("rule");
+    QTest::addColumn<bool>("hasBriefHolders");
+    QTest::newRow("a periodic task") << Rule::LongerThanPeers << false;
+    QTest::newRow("one of three workers") << Rule::NoHandover << true;
+}
+
+void WaitingLineTest::slowHoldsLeadTheirOwnProblems()
+{
+    QFETCH(const Rule, rule);
+    QFETCH(const bool, hasBriefHolders);
+    LineStage stage = hasBriefHolders ? LineStage(healthyLineWorkers()) : periodicLineStage(0);
+    stage.run(59);
+    stage.longHoldRule = rule;
+    stage.seesStandstill = true;
+    stage.workers[0].holdMs = 22'000;
+    stage.run(19);
+    QVERIFY(stage.entries().constFirst().row.isProblem());
+
+    QVERIFY(stage.secondsUntil(u"Slow holds"_s, 15) <= 15);
+    int listedProblems = 0;
+    for (int second = 0; second < 300; ++second) {
+        stage.run(1);
+        QCOMPARE(stage.line().title, u"Slow holds"_s);
+        listedProblems += stage.entries().value(1).row.isProblem() ? 1 : 0;
+    }
+    QVERIFY(listedProblems > 0);
+
+    // A hold that does not end is news again.
+    stage.workers[0].holdMs = 600'000;
+    stage.run(75);
+    QVERIFY(stage.entries().constFirst().row.isProblem());
+
+    stage.workers[0].holdMs = hasBriefHolders ? 40 : 1200;
+    stage.endHold();
+    stage.run(55);
+    QCOMPARE(stage.line().title, u"Incomplete"_s);
+}
+
+void WaitingLineTest::otherProblemsLeadSlowHolds_data()
+{
+    QTest::addColumn<Rule>("rule");
+    QTest::addColumn<qint64>("slowMs");
+    QTest::newRow("a dead holder") << Rule::HolderGone << qint64(22'000);
+    QTest::newRow("holds that an operator may have ended") << Rule::NoHandover << qint64(90'000);
+}
+
+void WaitingLineTest::otherProblemsLeadSlowHolds()
+{
+    QFETCH(const Rule, rule);
+    QFETCH(const qint64, slowMs);
+    LineStage stage = periodicLineStage(59);
+    stage.longHoldRule = rule;
+    stage.workers[0].holdMs = slowMs;
+
+    for (int second = 0; second < 300; ++second) {
+        stage.run(1);
+        QCOMPARE(stage.entries().constFirst().row.isProblem(), !stage.shop.report.problems.empty());
+    }
+    QVERIFY(stage.shop.trends.groups().front().slow.isOngoing());
 }
 
 void WaitingLineTest::aHealthyPeriodicTaskGetsNoNote()

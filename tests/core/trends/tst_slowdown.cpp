@@ -314,7 +314,7 @@ void SlowdownTest::aRecordingShowsItAndAWatchContinuesIt()
 
     BusyShop shop;
     useWallet(shop, 2, 1);
-    shop.trends.continueSlowdowns(recorded.finders);
+    shop.trends.continueSlowdowns(recorded.pasts);
     useWallet(shop, 30, 1);
     ActivityLog log = shop.trends.log(ActivityPeriod::TwoMinutes);
     log.addEarlier(recorded.log);
