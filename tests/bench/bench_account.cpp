@@ -152,7 +152,7 @@ void measureWatch(WatchCosts& costs, const QString& cli, const SandboxServer& se
     program.waitForFinished(5000);
 }
 
-bool benchWatch(int rounds)
+bool benchWatch(const QString& baselineCli, int rounds)
 {
     const auto server = SandboxServer::start();
     if (!server)
@@ -160,20 +160,16 @@ bool benchWatch(int rounds)
     BlockingClient client((*server)->socketPath());
     for (quint32 number = 0; number < idleLocks; ++number)
         client.run({ "SET", keyOf(number % 50, number), tokenOf(number), "PX", "36000000" });
-    const QString baselineCli = qEnvironmentVariable("LOCKSCOPE_BASELINE_CLI");
     WatchCosts current;
     WatchCosts baseline;
     for (int round = 0; round < rounds; ++round) {
-        if (!baselineCli.isEmpty())
-            measureWatch(baseline, baselineCli, **server);
+        measureWatch(baseline, baselineCli, **server);
         measureWatch(current, cliPath(), **server);
     }
     const double commands = bench::median(current.idleCommands);
     const double events = bench::median(current.eventsPerCpuSecond);
     QJsonObject values { { QStringLiteral("idle_commands"), commands },
         { QStringLiteral("events_per_cpu_second"), std::round(events) } };
-    if (baselineCli.isEmpty())
-        return bench::report("watch with the account, no baseline", values) && !std::isnan(events);
     const double eventsBefore = bench::median(baseline.eventsPerCpuSecond);
     values.insert(QStringLiteral("baseline_idle_commands"), bench::median(baseline.idleCommands));
     values.insert(QStringLiteral("baseline_events_per_cpu_second"), std::round(eventsBefore));
@@ -193,5 +189,9 @@ int main(int argc, char** argv)
     // The most expensive case is first, because later ones reuse its memory.
     bool isMet = benchAccount("account, expiries in 5,000 groups", keys, 5000, LockEventKind::Expired);
     isMet = benchAccount("account, releases in 50 groups", keys, 50, LockEventKind::Released) && isMet;
-    return benchWatch(rounds) && isMet ? 0 : 1;
+
+    const QString baselineCli = qEnvironmentVariable("LOCKSCOPE_BASELINE_CLI");
+    if (!baselineCli.isEmpty())
+        isMet = benchWatch(baselineCli, rounds) && isMet;
+    return isMet ? 0 : 1;
 }

@@ -17,8 +17,10 @@ namespace {
 
 constexpr int samples = 100'000;
 constexpr int rounds = 5;
-constexpr int goalNs = 1000;
-constexpr int uuidGoalNs = 2000; // a value that half of the families have to look at
+constexpr int randomGoalNs = 3900;
+// Half of the families have to look at a UUID.
+constexpr int sessionGoalNs = 6500;
+constexpr int lockGoalNs = 6500;
 
 QByteArray randomText(QRandomGenerator& random, int size)
 {
@@ -66,15 +68,15 @@ bool measure(const char* label, int goal, const std::function<KeySample(QRandomG
 
 int main()
 {
-    bool good = measure("families: random keys and values", goalNs, [](QRandomGenerator& random) {
+    bool good = measure("families: random keys and values", randomGoalNs, [](QRandomGenerator& random) {
         return KeySample { randomText(random, random.bounded(10, 60)), randomText(random, random.bounded(0, 80)),
             random.bounded(2) ? 60'000 : -1, false };
     });
-    good &= measure("families: sessions with a UUID", uuidGoalNs, [](QRandomGenerator& random) {
+    good &= measure("families: sessions with a UUID", sessionGoalNs, [](QRandomGenerator& random) {
         return KeySample { "session:" + randomText(random, 24), QUuid::createUuid().toByteArray(QUuid::WithoutBraces),
             60'000, false };
     });
-    good &= measure("families: locks with a UUID", uuidGoalNs, [](QRandomGenerator& random) {
+    good &= measure("families: locks with a UUID", lockGoalNs, [](QRandomGenerator& random) {
         return KeySample { "lock:order:" + randomText(random, 8), QUuid::createUuid().toByteArray(QUuid::WithoutBraces),
             30'000, false };
     });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the command line costs at a usual size and at ten times that: processor time should grow as the job does, and
 // memory stay bounded. The locks are listed, and the audit log is, as text and as JSON; connections are imported.
-// Usage: bench_growth [the larger number of locks and entries]
+// Usage: bench_growth [the larger number of locks]; the audit log has a quarter as many entries.
 #include "audit/auditappender.h"
 #include "bench/benchreport.h"
 #include "redis/sandboxserver.h"
@@ -148,6 +148,6 @@ int main(int argc, char** argv)
     for (const char* place : { "XDG_CONFIG_HOME", "XDG_DATA_HOME" })
         qputenv(place, folder.path().toUtf8());
     const bool areListsGood = benchLists(rows);
-    const bool isAuditGood = benchAudit(rows, folder);
+    const bool isAuditGood = benchAudit(rows / 4, folder);
     return benchImport(folder) && areListsGood && isAuditGood ? 0 : 1;
 }

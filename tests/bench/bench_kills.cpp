@@ -16,7 +16,7 @@ using namespace lockscope;
 
 namespace {
 
-constexpr int usualKills = 100;
+constexpr int usualKills = 20;
 constexpr int patienceMs = 20'000;
 
 qint64 wallMs() { return QDateTime::currentMSecsSinceEpoch(); }

@@ -66,8 +66,7 @@ int main(int argc, char** argv)
     const QString recorded = cli.path(u"recorded"_s);
     qputenv("XDG_DATA_HOME", QFile::encodeName(recorded));
     const QString file = standardRecording({ parseConnectionUri(cli.uri()).value_or(ConnectionSpec()) });
-    const qint64 endMs = QDateTime::currentMSecsSinceEpoch();
-    if (!makeFolderOf(file) || !bench::recordWeek(file, endMs, perSecond)
+    if (!makeFolderOf(file) || !bench::provideWeek(file, perSecond)
         || !saveWeekOfIncidents(file, QDateTime::currentMSecsSinceEpoch(), cli.ask({ "INFO", "server" })))
         return 1;
     cli.ask({ "EVAL",

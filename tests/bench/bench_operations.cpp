@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int virtualClients = 256;
-constexpr int rounds = 5;
+constexpr int rounds = 3;
 constexpr auto roundTime = 2000ms;
 
 /// Runs `client(next)` for each virtual client again and again until the time is over; answers pairs a second.

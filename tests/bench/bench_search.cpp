@@ -40,8 +40,7 @@ bool measureRecording()
     constexpr quint32 eventsPerSecond = 40;
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("week.lockrec"));
-    if (!bench::recordWeek(
-            file, QDateTime::currentMSecsSinceEpoch(), eventsPerSecond, "job-lock:default:weeklyInvoice"))
+    if (!bench::provideWeek(file, eventsPerSecond))
         return false;
     QElapsedTimer timer;
     timer.start();

@@ -89,11 +89,10 @@ int main(int argc, char** argv)
     const quint32 perSecond = argc > 1 ? std::max(1U, QByteArray(argv[1]).toUInt()) : 40;
     const QString file = folder.filePath(QStringLiteral("week.lockrec"));
     const QString near = folder.filePath(QStringLiteral("recorder.sock"));
-    const qint64 endMs = QDateTime::currentMSecsSinceEpoch();
     const auto redis = SandboxServer::start();
     const auto recorder = ShareServer::open(near, { { { QStringLiteral("bench") }, file, {} } }, {});
     QLocalServer far;
-    if (!redis || !recorder || !bench::recordWeek(file, endMs, perSecond) || !far.listen(near + u".far"))
+    if (!redis || !recorder || !bench::provideWeek(file, perSecond) || !far.listen(near + u".far"))
         return 1;
     QObject::connect(&far, &QLocalServer::newConnection, &far, [&] {
         QLocalSocket* client = far.nextPendingConnection();

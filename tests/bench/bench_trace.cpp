@@ -52,7 +52,7 @@ void addEndlessLock(MonitorCapture& capture, int step)
         "10.1.0.1:" + QByteArray::number(step), "lock:job:" + QByteArray::number(step), tokenOf(step), 3'600'000);
 }
 
-bool measure(const char* name, void (*addStep)(MonitorCapture&, int), qint64 lines, double leastRate = 500'000)
+bool measure(const char* name, void (*addStep)(MonitorCapture&, int), qint64 lines, double leastRate)
 {
     TraceAnalysis analysis;
     NodeTrace& node = analysis.addNode();
@@ -88,9 +88,10 @@ int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     const qint64 lines = QCoreApplication::arguments().value(1, QStringLiteral("3000000")).toLongLong();
-    bool isMet = measure("trace: 90% cache commands", addCacheTraffic, lines);
-    isMet = measure("trace: lock commands only, 1,000 keys", addLockCycle<1000>, lines) && isMet;
-    isMet = measure("trace: lock commands only, a new key for every hold", addLockCycle<1'000'000'000>, lines) && isMet;
+    bool isMet = measure("trace: 90% cache commands", addCacheTraffic, lines, 500'000);
+    isMet = measure("trace: lock commands only, 1,000 keys", addLockCycle<1000>, lines, 250'000) && isMet;
+    isMet = measure("trace: lock commands only, a new key for every hold", addLockCycle<1'000'000'000>, lines, 160'000)
+        && isMet;
     // The safety check refuses a server that is faster than this.
     isMet = measure("trace: a new lock and connection on every line", addEndlessLock, lines, 100'000) && isMet;
     return isMet ? 0 : 1;

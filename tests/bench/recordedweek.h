@@ -4,6 +4,8 @@
 #include "families/familyregistry.h"
 #include "recording/deltawriter.h"
 
+#include <QDateTime>
+#include <QFile>
 #include <QRandomGenerator>
 
 namespace lockscope::bench {
@@ -35,9 +37,11 @@ inline void toggle(
         delta.removed.push_back(std::exchange(lock, {})->id);
 }
 
-/// Writes seven days of holds of `lock:orders:*`, which end at `endMs`. The oldest hold is of `firstKey`, if set.
-inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond, QByteArray firstKey = {})
+/// Writes the last seven days, with holds of `lock:orders:*`. The oldest hold is the only one of another key.
+inline bool recordWeek(const QString& file, quint32 perSecond)
 {
+    QByteArray firstKey = "job-lock:default:weeklyInvoice";
+    const qint64 endMs = QDateTime::currentMSecsSinceEpoch();
     const qint64 startMs = endMs - 7 * 24 * 3'600'000LL;
     auto segments = SegmentWriter::open(file, {}, startMs);
     if (!segments)
@@ -61,6 +65,20 @@ inline bool recordWeek(const QString& file, qint64 endMs, quint32 perSecond, QBy
         writer.tick(pastTime(atMs));
     }
     return writer.isWriting();
+}
+
+/// As recordWeek(), but the benchmarks of one run share that work through the folder LOCKSCOPE_BENCH_CACHE. The week
+/// may therefore have ended some minutes ago.
+inline bool provideWeek(const QString& file, quint32 perSecond)
+{
+    const QString folder = qEnvironmentVariable("LOCKSCOPE_BENCH_CACHE");
+    if (folder.isEmpty())
+        return recordWeek(file, perSecond);
+
+    const QString cached = QStringLiteral("%1/week-%2.lockrec").arg(folder).arg(perSecond);
+    if (QFile::exists(cached))
+        return QFile::copy(cached, file);
+    return recordWeek(file, perSecond) && QFile::copy(file, cached);
 }
 
 } // namespace lockscope::bench
