@@ -156,8 +156,7 @@ struct WatchedCache {
 WatchedCache runCacheWithWatch(
     BlockingClient& client, bench::BusyCache& cache, const SandboxServer& server, const QStringList& options)
 {
-    // For the first scan. Without a pattern, the watch also has to learn the names of cache keys.
-    const auto warmUp = options.isEmpty() ? 10s : 3s;
+    constexpr auto warmUp = 10s; // for the first scan, and for learning the names of cache keys
     const QTemporaryDir folder;
     QFile events(folder.filePath(QStringLiteral("events.json")));
     const QStringList arguments { QStringLiteral("--uri"), QStringLiteral("unix://%1").arg(server.socketPath()),
