@@ -43,6 +43,23 @@ void SessionTrace::countProblems()
         Q_EMIT tallyChanged();
 }
 
+void SessionTrace::noteCauses(const QList<TracedCause>& causes)
+{
+    const qint64 startedMs = m_flow->report() ? m_flow->report()->startedMs : 0;
+    std::erase_if(m_causes, [startedMs](const TracedCause& known) { return known.endMs <= startedMs; });
+
+    bool isChanged = false;
+    for (const TracedCause& cause : causes) {
+        const auto known = std::ranges::find(m_causes, cause.place(), &TracedCause::place);
+        if (known != m_causes.end())
+            isChanged |= std::exchange(*known, cause).state != cause.state;
+        else
+            m_causes.push_back(cause);
+    }
+    if (isChanged)
+        Q_EMIT causeChanged();
+}
+
 void SessionTrace::setQuietSince(qint64 wallMs)
 {
     if (std::exchange(m_quietSinceMs, wallMs) != wallMs)

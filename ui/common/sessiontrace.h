@@ -2,6 +2,7 @@
 #pragma once
 
 #include "deployment/problemwatch.h"
+#include "problemlines/tracedcauses.h"
 #include "problems/problemtally.h"
 
 namespace lockscope {
@@ -22,6 +23,9 @@ public:
     /// The count that every part of the window shows. It is always about the present.
     [[nodiscard]] const ProblemTally& tally() const { return m_tally; }
     void setQuietSince(qint64 wallMs); ///< see ProblemTally::quietSinceMs
+    /// The latest cause that the answer line had for each group, also after the line has dropped it.
+    [[nodiscard]] const std::vector<TracedCause>& causes() const { return m_causes; }
+    void noteCauses(const QList<TracedCause>& causes);
     /// Why no trace can start now, translated; empty if one can.
     [[nodiscard]] QString refusal() const;
     /// Asks for consent to trace this lock, or all locks if it is null. Does nothing if there is a refusal.
@@ -35,6 +39,7 @@ public:
 Q_SIGNALS:
     void refusalChanged();
     void tallyChanged();
+    void causeChanged(); ///< a cause has another state
 
 private:
     void followRefusal();
@@ -49,6 +54,7 @@ private:
     QString m_refusal;
     ProblemCounter m_counter;
     ProblemTally m_tally;
+    std::vector<TracedCause> m_causes;
     qint64 m_quietSinceMs = 0;
     QTimer m_firstCheck; // runs until the first check is complete
 };

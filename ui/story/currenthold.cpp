@@ -164,7 +164,8 @@ void CurrentHold::setPeriod(
     const bool explains
         = !traced.sentence.isEmpty() && (isInPeriod || !m_isSelected) && slowed.fromMs <= traced.period.untilMs;
     // The sentence of a trace is in the present tense, so it needs a date once the trace has ended.
-    const bool isDated = explains && m_session.trace().flow().step() != TraceFlow::Step::Running;
+    const bool isDated
+        = explains && !traced.isSentencePast && m_session.trace().flow().step() != TraceFlow::Step::Running;
     const QString date = tr("As traced at %1.").arg(wallTimeText(traced.period.untilMs).section(u'.', 0, 0));
     if (const QString sentence = explains ? traced.sentence : slowed.sentence; sentence.isEmpty())
         m_sentence->clear();

@@ -32,7 +32,7 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_answer(new AnswerLine(*m_problems, context.session.trace().flow(), context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
-    connect(m_sampler, &TrendSampler::sampled, this, [this] { m_causes.follow(m_sampler->trends()); });
+    connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::followCauses);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
     connect(&context.session.trace().flow(), &TraceFlow::reportChanged, this, &MonitorControl::followTrace);
     connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followTrace);
@@ -138,8 +138,14 @@ void MonitorControl::followTrace()
     // A trace that fails leaves its last live report.
     report->isFinal = report->isFinal || trace.flow().step() != TraceFlow::Step::Running;
     m_causes.take(*report, trace.flow().reportKey(), trace.problems().diagnosis());
-    m_causes.follow(m_sampler->trends());
+    followCauses();
     refreshAnswer();
+}
+
+void MonitorControl::followCauses()
+{
+    m_causes.follow(m_sampler->trends());
+    m_context.session.trace().noteCauses(m_causes.all());
 }
 
 void MonitorControl::followCircumstances()

@@ -42,6 +42,7 @@ private:
     void refreshRows();
     void followCircumstances();
     void followTrace();
+    void followCauses();
 
     const WindowContext m_context;
     TableControl& m_table;

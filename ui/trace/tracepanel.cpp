@@ -93,6 +93,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
     connect(&flow, &TraceFlow::reportChanged, this, &TracePanel::refreshReport);
     connect(&m_trace, &SessionTrace::tallyChanged, this, &TracePanel::refreshReport);
+    connect(&m_trace, &SessionTrace::causeChanged, this, &TracePanel::showClients);
     connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePanel::refreshReport);
     connect(&Presentation::instance(), &Presentation::changed, this, &TracePanel::refreshReport);
     connect(&session, &Session::deploymentChanged, this, [this] {
@@ -324,7 +325,8 @@ void TracePanel::showClients()
 {
     const ClientNamer namer(m_chart.get(), Presentation::isOn());
     const std::optional<TraceReport>& report = m_trace.flow().report();
-    m_clients = report ? tracedLockClients(*report, m_trace.problems().diagnosis(), m_locks, namer) : LockClients();
+    m_clients = report ? tracedLockClients(*report, m_trace.problems().diagnosis(), m_locks, namer, m_trace.causes())
+                       : LockClients();
 
     QList<ClientList> tables = m_clients.lists;
     if (tables.isEmpty() && m_chart)

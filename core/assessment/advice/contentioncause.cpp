@@ -205,7 +205,8 @@ Contention withContentionCauses(Contention contention, const ContentionPlaces& t
         group.culprit = found.culprit;
         group.othersHoldMs = found.othersHoldMs;
 
-        const QString culprit = found.culprit < 0 ? QString() : group.clients.at(found.culprit).name();
+        const qsizetype named = namedClientOf(group);
+        const QString culprit = named < 0 ? QString() : group.clients.at(named).name();
         group.explanation = contentionExplanation(group, contention, culprit);
         group.nextStep = contentionNextStep(group);
     }
@@ -231,6 +232,25 @@ Contention explainedContention(const ProblemReport& diagnosis)
 {
     return diagnosis.contention ? withContentionCauses(*diagnosis.contention, troubledGroupsOf(diagnosis))
                                 : Contention();
+}
+
+qsizetype namedClientOf(const ContentionGroup& group)
+{
+    if (group.cause != ContentionCause::SlowHolds)
+        return group.culprit;
+
+    // The other holds must be those of listed clients, and a row without a process may be any process of its host.
+    const auto isSlow
+        = [&group](const ContentionClient& client) { return 2 * client.figures.holdMaxMs >= group.slowHolds.slowMs; };
+    const auto suspect = std::ranges::find_if(group.clients, isSlow);
+    if (suspect == group.clients.end())
+        return -1;
+
+    qint64 otherHolds = 0;
+    for (const ContentionClient& other : group.clients)
+        otherHolds += !isSlow(other) && areDistinctClients(*suspect, other) ? other.figures.holds : 0;
+    const bool isAlone = otherHolds > 0 && otherHolds + suspect->figures.holds == group.figures.holds;
+    return isAlone ? suspect - group.clients.begin() : -1;
 }
 
 bool isLeadingCause(const ContentionGroup& group, const Contention& all)

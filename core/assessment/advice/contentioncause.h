@@ -17,6 +17,8 @@ struct TraceReport;
 /// The same for a diagnosis.
 [[nodiscard]] Contention explainedContention(const ProblemReport& diagnosis);
 
+/// The row of the client that the explanation names: the culprit, or else the only client with slow holds; -1: none.
+[[nodiscard]] qsizetype namedClientOf(const ContentionGroup& group);
 /// Whether the cause of an explained group matters enough to lead a report without problems.
 [[nodiscard]] bool isLeadingCause(const ContentionGroup& group, const Contention& all);
 /// Whether an explained group has waits that would make a cause lead, but neither a cause nor a problem.

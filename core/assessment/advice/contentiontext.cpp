@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/contentiontext.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -78,9 +79,17 @@ QString withFurtherOwners(const QString& sentence, const SlowHolds& slow)
     return sentence + u' ' + ContentionCauseText::tr("%n more connections are also slow.", nullptr, count);
 }
 
-QString unownedSlowHoldsSentence(const ContentionGroup& group)
+QString unownedSlowHoldsSentence(const ContentionGroup& group, const QString& suspect)
 {
     const SlowHolds& slow = group.slowHolds;
+
+    // A trace names a client for one long hold, and must not deny that when the same client has a second one.
+    if (!suspect.isEmpty()) {
+        return ContentionCauseText::tr("%1 had all the slow holds, although that could be chance: %2 of %3 holds took "
+                                       "%4 instead of %5.")
+            .arg(suspect, QString::number(slow.count), QString::number(group.figures.holds),
+                measuredLengthText(slow.slowMs), measuredLengthText(slow.usualMs));
+    }
     return ContentionCauseText::tr("%1 of %2 holds took %3 instead of %4, and the trace cannot attribute that to a "
                                    "key, client or connection.")
         .arg(QString::number(slow.count), QString::number(group.figures.holds), measuredLengthText(slow.slowMs),
@@ -176,7 +185,7 @@ QString contentionExplanation(const ContentionGroup& group, const Contention& al
     case ContentionCause::HotKey:
         return hotKeySentence(group);
     case ContentionCause::SlowHolds:
-        return unownedSlowHoldsSentence(group);
+        return unownedSlowHoldsSentence(group, culprit);
     case ContentionCause::AlwaysHeld:
     case ContentionCause::OftenHeld:
         return heldKeySentence(group, all);
@@ -205,6 +214,8 @@ QString contentionNextStep(const ContentionGroup& group)
     case ContentionCause::HotKey:
         return ContentionCauseText::tr("Find out why so much work needs that key, and split or batch the work.");
     case ContentionCause::SlowHolds:
+        if (namedClientOf(group) >= 0)
+            return ContentionCauseText::tr("A longer trace can confirm that this client is slow.");
         return ContentionCauseText::tr("Look for a code path or a dependency that is sometimes slow under the lock. To "
                                        "rule out a single worker, give each process its own client name.");
     case ContentionCause::AlwaysHeld:
@@ -230,10 +241,10 @@ QString contentionHeadline(const ContentionGroup& group)
     return ContentionCauseText::tr("On %1, %2").arg(contentionGroupName(group), group.explanation);
 }
 
-QString pastContentionHeadline(const ContentionGroup& group, const QString& time)
+QString pastContentionHeadline(const ContentionGroup& group, const QString& time, const QString& alias)
 {
     const QString name = contentionGroupName(group);
-    const QString culprit = group.culprit < 0 ? QString() : group.clients.at(group.culprit).name();
+    const QString culprit = group.culprit < 0 || !alias.isEmpty() ? alias : group.clients.at(group.culprit).name();
 
     switch (group.cause) {
     case ContentionCause::None:

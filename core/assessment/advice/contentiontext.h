@@ -14,8 +14,10 @@ namespace lockscope {
 [[nodiscard]] QString contentionNextStep(const ContentionGroup& group);
 /// The explanation of an explained group for a reader who does not see its table, so it always names the lock.
 [[nodiscard]] QString contentionHeadline(const ContentionGroup& group);
-/// The cause of an explained group in the past tense, without figures. `time` is ready for display.
-[[nodiscard]] QString pastContentionHeadline(const ContentionGroup& group, const QString& time);
+/// The cause of an explained group in the past tense, without figures. `time` is ready for display. `alias`, unless it
+/// is empty, replaces the name of the culprit.
+[[nodiscard]] QString pastContentionHeadline(
+    const ContentionGroup& group, const QString& time, const QString& alias = {});
 /// For waits without a cause.
 [[nodiscard]] QString noSingleCauseText();
 

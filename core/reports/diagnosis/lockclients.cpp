@@ -3,6 +3,7 @@
 
 #include "assessment/advice/contentioncause.h"
 #include "assessment/advice/contentiontext.h"
+#include "base/durationtext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "reports/diagnosis/contentionreport.h"
@@ -39,8 +40,24 @@ QString waitTimeCell(qint64 ms, const ContentionFigures& figures)
     return figures.waits > 0 ? waitFigureText(WaitFigure::Time, double(ms), figures.bound) : noClientFigure.toString();
 }
 
-ClientList tracedClientList(
-    const ContentionGroup& group, const Contention& all, const LockSelection& locks, ClientNamer& namer)
+QString namedClientText(const ContentionGroup& group, ClientNamer& namer)
+{
+    const qsizetype row = namedClientOf(group);
+    return row < 0 ? QString() : namer.nameOf(group.clients[row].name());
+}
+
+/// The sums of a trace mix the time of a trouble with the time after it, and may then suggest another cause.
+const TracedCause* easedCauseIn(
+    std::span<const TracedCause> causes, const ContentionGroup& group, const TraceReport& trace)
+{
+    const auto found = std::ranges::find(causes, LockPlace(group.database, group.pattern), &TracedCause::place);
+    const bool isOfTrace = found != causes.end() && found->endMs > trace.startedMs && !group.hasProblem;
+    return isOfTrace && (found->hasEased || found->state == TracedCause::State::Over) ? &*found : nullptr;
+}
+
+/// `eased` may be null.
+ClientList tracedClientList(const ContentionGroup& group, const Contention& all, const TracedCause* eased,
+    const LockSelection& locks, ClientNamer& namer)
 {
     const qsizetype mostRows = locks.isEverything() ? 5 : 20;
     ClientList list;
@@ -57,9 +74,11 @@ ClientList tracedClientList(
         list.rows += row;
     }
 
-    if (group.cause != ContentionCause::None) {
-        const QString culprit = group.culprit < 0 ? QString() : namer.nameOf(group.clients[group.culprit].name());
-        list.explanation = contentionExplanation(group, all, culprit) + u' ' + group.nextStep;
+    if (eased) {
+        list.explanation
+            = pastContentionHeadline(eased->group, wallSecondText(eased->endMs), namedClientText(eased->group, namer));
+    } else if (group.cause != ContentionCause::None) {
+        list.explanation = contentionExplanation(group, all, namedClientText(group, namer)) + u' ' + group.nextStep;
     }
 
     // The page of a key has its name as the title.
@@ -183,15 +202,15 @@ QList<ContentionGroup> contentionGroupsOf(const Contention& contention, const Lo
     return groups;
 }
 
-LockClients tracedLockClients(
-    const TraceReport& trace, const ProblemReport& problems, const LockSelection& locks, ClientNamer namer)
+LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& problems, const LockSelection& locks,
+    ClientNamer namer, std::span<const TracedCause> causes)
 {
     LockClients clients;
     clients.period = { trace.startedMs, trace.startedMs + trace.durationMs };
     const Contention contention = explainedContention(trace, problems);
     const QList<ContentionGroup> groups = contentionGroupsOf(contention, locks);
     for (const ContentionGroup& group : groups)
-        clients.lists += tracedClientList(group, contention, locks, namer);
+        clients.lists += tracedClientList(group, contention, easedCauseIn(causes, group, trace), locks, namer);
     if (locks.isEverything())
         return clients;
 
@@ -200,13 +219,15 @@ LockClients tracedLockClients(
         return clients;
 
     const ContentionGroup& first = groups.first();
-    clients.sentence = first.cause == ContentionCause::None ? unexplainedWaitsSentence(first)
-                                                            : std::exchange(clients.lists.first().explanation, {});
+    clients.isSentencePast = easedCauseIn(causes, first, trace) != nullptr;
+    clients.sentence = clients.lists.first().explanation.isEmpty()
+        ? unexplainedWaitsSentence(first)
+        : std::exchange(clients.lists.first().explanation, {});
 
     // Shorter work does not help a holder that waits for another lock.
     const bool namesNobody = first.cause == ContentionCause::None || first.cause == ContentionCause::AlwaysHeld
         || first.cause == ContentionCause::OftenHeld || first.cause == ContentionCause::SlowHolds;
-    if (namesNobody && !blockedHolder.isEmpty())
+    if (namesNobody && !clients.isSentencePast && !blockedHolder.isEmpty())
         clients.sentence = blockedHolder;
 
     const auto accepts = [&](const QByteArray& key) { return locks.accepts(key, first.database, {}); };

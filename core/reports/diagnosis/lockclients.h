@@ -2,9 +2,12 @@
 #pragma once
 
 #include "locks/evidence/contention.h"
+#include "problemlines/tracedcauses.h"
 #include "recording/holdsums.h"
 
 #include <QSet>
+
+#include <span>
 
 // The clients of some locks, as their page shows them. Texts are translated plain text. Pure functions, for any thread.
 namespace lockscope {
@@ -47,6 +50,7 @@ struct LockClients {
     QList<ClientList> lists {}; ///< one for each lock group; empty if MONITOR saw no client use the locks
     ChartPeriod period {}; ///< of the trace
     QString sentence {}; ///< why clients wait for the first group; empty for all locks, or if a problem explains it
+    bool isSentencePast = false; ///< its cause has ended, so the sentence has its own time
     QString waited {}; ///< `7.9 s in 12 s`; empty if the sums include other locks
     QString longestWait {}; ///< `longest 610 ms`; empty if nobody waited
     QSet<std::pair<qint32, QByteArray>> chainKeys {}; ///< the locks in their wait chains, with their databases
@@ -55,9 +59,10 @@ struct LockClients {
 /// The groups with clients that used these locks. For all locks, those in which clients waited.
 [[nodiscard]] QList<ContentionGroup> contentionGroupsOf(const Contention& contention, const LockSelection& locks);
 
-/// `problems`: as for explainedContention().
-[[nodiscard]] LockClients tracedLockClients(
-    const TraceReport& trace, const ProblemReport& problems, const LockSelection& locks, ClientNamer namer);
+/// `problems`: as for explainedContention(). `causes` are those of the answer line; one that has eased replaces what
+/// the sums of its trace suggest.
+[[nodiscard]] LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& problems,
+    const LockSelection& locks, ClientNamer namer, std::span<const TracedCause> causes = {});
 
 /// The holders that tokens name during a period of the chart. It has no rows if they name nobody.
 [[nodiscard]] ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer);

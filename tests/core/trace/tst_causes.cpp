@@ -3,6 +3,7 @@
 #include "assessment/advice/contentioncause.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/traceproblems.h"
+#include "base/durationtext.h"
 #include "problemlines/answerentries.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/lockclients.h"
@@ -179,6 +180,8 @@ private Q_SLOTS:
     void aMinimumIsNoMaximumOrMean();
     void aRowStaysOnOneLineIfItFits();
     void presentationHidesTheStoredCulprit();
+    void aNamedClientStaysNamedWhileItsSlowHoldsAddUp();
+    void thePageKeepsTheCauseThatHasEased();
     void theFirstLineTellsTheTruth_data();
     void theFirstLineTellsTheTruth();
     void aProblemAndAGapStayInTheFirstLine();
@@ -521,6 +524,45 @@ void CausesTest::aRowStaysOnOneLineIfItFits()
     QCOMPARE(whole.size(), 2);
     QCOMPARE(contentionRowLines(table, cells), whole);
     QCOMPARE(contentionRowLines(table, cells - 1).size(), 3);
+}
+
+void CausesTest::aNamedClientStaysNamedWhileItsSlowHoldsAddUp()
+{
+    QSet<QString> causes;
+    for (int holds = 8; holds <= 60; holds += 4) {
+        TurnStage stage;
+        stage.play(holds, [](int i) { return Turn { 1 + i % 4, i % 8 == 2 ? 2000.0 : 10.0 }; });
+        causes += stage.causeName();
+        QVERIFY2(stage.group().explanation.startsWith(u"10.0.0.3 "), qPrintable(stage.group().explanation));
+
+        const LockClients hidden = tracedLockClients(
+            stage.capture.report(), {}, { QByteArray("lock:stock"), {}, {}, {} }, ClientNamer(nullptr, true));
+        QVERIFY2(hidden.sentence.startsWith(u"client "), qPrintable(hidden.sentence));
+    }
+    QCOMPARE(causes, (QSet { u"slow_client"_s, u"slow_holds"_s }));
+}
+
+void CausesTest::thePageKeepsTheCauseThatHasEased()
+{
+    TurnStage stage;
+    stage.play(60, [](int i) { return i % 3 == 0 ? Turn { 1, 300 } : Turn { 10 + i % 3 }; });
+    TraceReport trace = traceWith(polledContention());
+    trace.startedMs = 1'800'000'000'000;
+    TracedCause line { TracedCause::State::Over, stage.group(), trace.startedMs, trace.startedMs + 6000 };
+    line.group.pattern = trace.contention->groups.first().pattern;
+    const auto page = [&](bool hidesClients) {
+        return tracedLockClients(
+            trace, {}, { QByteArray("lock:stock"), {}, {}, {} }, ClientNamer(nullptr, hidesClients), { &line, 1 });
+    };
+
+    QVERIFY(page(false).isSentencePast);
+    QCOMPARE(page(false).sentence,
+        u"At %1, 10.0.0.1 held lock:stock far longer than usual."_s.arg(wallSecondText(line.endMs)));
+    QVERIFY2(!page(true).sentence.contains(u"10.0."), qPrintable(page(true).sentence));
+
+    // The cause of an earlier trace says nothing about this one.
+    line.endMs = trace.startedMs - 1;
+    QVERIFY(!page(false).isSentencePast && !page(false).sentence.contains(u"far longer"));
 }
 
 void CausesTest::presentationHidesTheStoredCulprit()
