@@ -22,6 +22,7 @@
 
 #include <QCoreApplication>
 #include <QResizeEvent>
+#include <QScrollBar>
 #include <QToolButton>
 
 namespace lockscope {
@@ -187,11 +188,10 @@ CardView::FoldParts CardView::buildFold(const QString& name, const QString& titl
     addParts(flushLayout<QVBoxLayout>(fold.section, 2), { separatorLine(this), fold.button, fold.content });
 
     connect(fold.button, &QToolButton::toggled, this, [this, name](bool isOpen) { rememberFold(name, isOpen); });
-    connect(fold.button, &QToolButton::clicked, this, [this](bool isOpen) {
-        // What the user has just opened needs the empty room above it more than a text that may return.
-        layOutCardNow(*this);
-        if (isOpen && widget()->heightForWidth(viewport()->width()) > viewport()->height())
-            m_summary->setMinimumHeight(m_summary->layout()->totalHeightForWidth(m_summary->width()));
+    connect(fold.button, &QToolButton::pressed, this, [this] {
+        // A card that became shorter would scroll back, and take the header from under the pointer.
+        const int scrolled = verticalScrollBar()->value();
+        widget()->setMinimumHeight(scrolled > 0 ? scrolled + viewport()->height() : 0);
     });
     return fold;
 }
@@ -247,7 +247,7 @@ void CardView::keepRoom()
 
 void CardView::forgetRoom()
 {
-    for (QWidget* part : { m_summary, m_folds[0].content })
+    for (QWidget* part : { m_summary, m_folds[0].content, widget() })
         part->setMinimumHeight(0);
 }
 

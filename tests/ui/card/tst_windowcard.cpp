@@ -123,7 +123,7 @@ private Q_SLOTS:
     void eachStepButtonOpensItsPage();
     void aTracedProblemShowsItsSteps();
     void buttonsKeepTheirPlacesWhileTheCardChanges();
-    void anOpenedFoldTakesTheEmptyRoomAboveIt();
+    void aFoldStaysUnderThePointer();
     void aWarningIsNeverFolded();
     void valuesHaveRoomWhicheverFactsAreShown();
     void evidenceLeavesRoomForTheNextStep();
@@ -447,7 +447,7 @@ void WindowCardTest::buttonsKeepTheirPlacesWhileTheCardChanges()
         && buttonIn(view, u"Force-release"_s)->x() < buttonIn(view, u"History"_s)->width() + 10);
 }
 
-void WindowCardTest::anOpenedFoldTakesTheEmptyRoomAboveIt()
+void WindowCardTest::aFoldStaysUnderThePointer()
 {
     Settings settings = Settings::inMemory();
     CardView view(settings, nullptr);
@@ -466,8 +466,16 @@ void WindowCardTest::anOpenedFoldTakesTheEmptyRoomAboveIt()
     const int before = top();
     view.resize(view.width(), before + 3 * fold->height());
     fold->click();
-    QTRY_VERIFY(top() < before / 2);
-    QTRY_COMPARE(view.verticalScrollBar()->maximum(), 0);
+    QTRY_VERIFY(view.verticalScrollBar()->maximum() > 0);
+    QCOMPARE(top(), before);
+
+    // It also stays when the user closes it after scrolling.
+    view.verticalScrollBar()->setValue(view.verticalScrollBar()->maximum());
+    const int scrolled = top();
+    fold->click();
+    view.showCard(card, {});
+    QCoreApplication::processEvents();
+    QCOMPARE(top(), scrolled);
 }
 
 void WindowCardTest::aWarningIsNeverFolded()
