@@ -69,6 +69,7 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
         note->setObjectName(QStringLiteral("noNotifications"));
         layout->addWidget(note);
     }
+    m_trouble->setDismissible(true);
     layout->addWidget(m_trouble);
     connect(&alerts, &AlertWatch::changed, this, &AlertBar::refresh);
     connect(&Presentation::instance(), &Presentation::changed, this, &AlertBar::refresh);

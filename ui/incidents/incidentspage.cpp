@@ -173,6 +173,7 @@ IncidentsPage::IncidentsPage(
     m_splitter->hide();
 
     auto* alerting = new AlertBar(m_alerts, this);
+    m_message->setDismissible(true);
     auto* layout = addParts(new QVBoxLayout(this), { alerting, m_message, { m_empty, 1 }, { m_splitter, 1 } });
     orderTabs(layout);
 

@@ -93,6 +93,7 @@ ValueViewer::ValueViewer(
     m_facts->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_facts->setWordWrap(true);
     m_facts->setAccessibleName(tr("Type and size"));
+    m_message->setClosable(true);
     auto* layout = addParts(new QVBoxLayout(this), { m_name, m_facts, m_message });
     buildPages(layout);
     layout->addWidget(buildButtons());

@@ -68,6 +68,7 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     m_halves->setChildrenCollapsible(false);
     m_halves->addWidget(new DoctorPage(session, this));
     m_halves->addWidget(area);
+    m_message->setDismissible(true);
     addParts(flushLayout<QVBoxLayout>(this, 0), { m_message, { m_halves, 1 } });
     connect(&m_timer, &QTimer::timeout, this, &ServerPage::tick);
     connect(&session, &Session::deploymentChanged, this, &ServerPage::beginAnew);

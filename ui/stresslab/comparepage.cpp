@@ -62,6 +62,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     auto* body = new QHBoxLayout;
     body->setSpacing(18);
     addParts(body, { buildChoice(), { buildResult(), 1 } });
+    m_message->setDismissible(true);
     addParts(paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 }, 8), { m_message, { body, 1 } });
     wire();
     updateState();

@@ -129,6 +129,8 @@ private Q_SLOTS:
     void theCardDoesNotDenyThatTheOldHolderIsBack();
     void anotherMessageDoesNotMoveTheCloseButton();
     void aRestartKeepsItsTime();
+    void aClosedStateReturnsOnlyWhenItChanges();
+    void theStatesOfPagesCanBeClosed();
     void aShortStatusIsNeverElided();
 };
 
@@ -448,6 +450,39 @@ void MessagesTest::anotherMessageDoesNotMoveTheCloseButton()
     QCOMPARE(place(), before);
 }
 
+void MessagesTest::aClosedStateReturnsOnlyWhenItChanges()
+{
+    QWidget page;
+    MessageStrip strip(&page);
+    strip.setDismissible(true);
+    const auto isShown = [&strip](const QString& detail) {
+        strip.showMessage(Tone::Warning, u"The file has errors."_s, detail);
+        return !strip.isHidden();
+    };
+
+    QVERIFY(isShown(u"line 1"_s));
+    closeButtonOf(strip)->click();
+    QVERIFY(!isShown(u"line 1"_s) && isShown(u"line 2"_s) && isShown(u"line 1"_s));
+    closeButtonOf(strip)->click();
+    strip.clear();
+    QVERIFY(isShown(u"line 1"_s));
+}
+
+void MessagesTest::theStatesOfPagesCanBeClosed()
+{
+    const MessageWindow ui;
+    for (const ActionId id : { ActionId::ShowIncidents, ActionId::ShowServer })
+        ui.window.pages().open(id);
+
+    QSet<QByteArray> owners;
+    for (const QList<MessageStrip*> strips = ui.window.findChildren<MessageStrip*>(); const auto* strip : strips) {
+        if (!closeButtonOf(*strip)->isHidden())
+            owners += strip->parent()->metaObject()->className();
+    }
+    for (const char* owner : { "lockscope::IncidentsPage", "lockscope::AlertBar", "lockscope::ServerPage" })
+        QVERIFY2(owners.contains(owner), owner);
+}
+
 void MessagesTest::aRestartKeepsItsTime()
 {
     const MessageWindow ui;
@@ -460,6 +495,12 @@ void MessagesTest::aRestartKeepsItsTime()
     QVERIFY(report(u"2 locks"_s));
     const QString time = timeOf(ui.connection());
     QVERIFY(!time.isEmpty());
+    QCoreApplication::processEvents();
+    keepPicture(ui.window, u"restart"_s);
+    const QList<QLabel*> labels = ui.connection().findChildren<QLabel*>();
+    const QLabel* headline = *std::ranges::find(labels, ui.connection().text(), &QLabel::text);
+    const int gap = ui.connection().findChild<QLabel*>(u"messageTime"_s)->x() - headline->geometry().right();
+    QVERIFY(gap > headline->fontMetrics().horizontalAdvance(u"  "_s));
     QTRY_VERIFY(wallSecondText(QDateTime::currentMSecsSinceEpoch()) != time);
     QVERIFY(report(u"3 locks"_s));
     QCOMPARE(timeOf(ui.connection()), time);

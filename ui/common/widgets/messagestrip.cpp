@@ -86,12 +86,16 @@ MessageStrip::MessageStrip(QWidget* parent)
     m_close->setAccessibleName(tr("Close this message"));
     m_close->hide();
     connect(m_close, &QToolButton::clicked, this, [this] {
+        const QString message = text() + detail();
         clear();
+        m_dismissed = message;
         Q_EMIT closed();
     });
 
     m_texts->setSpacing(2);
-    addParts(m_texts, { addParts(new QHBoxLayout, { { m_text, 1 }, { m_time, 0, Qt::AlignTop } }), m_detail });
+    auto* headline = addParts(new QHBoxLayout, { { m_text, 1 }, { m_time, 0, Qt::AlignTop } });
+    headline->setSpacing(widePaneMargin);
+    addParts(m_texts, { headline, m_detail });
     addParts(paddedLayout<QHBoxLayout>(this, { paneMargin, controlSpacing, paneMargin, controlSpacing }, 10),
         { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(m_texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
@@ -100,6 +104,10 @@ MessageStrip::MessageStrip(QWidget* parent)
 
 void MessageStrip::showMessage(Tone tone, const QString& text, const QString& detail)
 {
+    if (m_isDismissible && QString(text + detail) == m_dismissed)
+        return;
+
+    m_dismissed.clear();
     const bool joinsWarning = m_keepsWarnings && tone == Tone::Positive && isAlarming();
     if (!joinsWarning) {
         m_tone = tone;
@@ -157,6 +165,7 @@ void MessageStrip::clear()
 {
     m_text->clear();
     m_detail->clear();
+    m_dismissed.clear();
     hide();
 }
 
@@ -174,6 +183,12 @@ QPushButton* MessageStrip::addButton(const QString& text)
 }
 
 void MessageStrip::setClosable(bool closable) { m_close->setVisible(closable); }
+
+void MessageStrip::setDismissible(bool isDismissible)
+{
+    m_isDismissible = isDismissible;
+    setClosable(isDismissible);
+}
 
 void MessageStrip::setTime(qint64 wallMs) { m_time->setText(wallSecondText(wallMs)); }
 

@@ -37,6 +37,8 @@ public:
     /// A button at the end; owned by the strip.
     QPushButton* addButton(const QString& text);
     void setClosable(bool closable); ///< a closable strip also shows the time of a success
+    /// Makes a strip closable whose owner repeats its state. A closed message returns only after another or a clear().
+    void setDismissible(bool isDismissible);
     void setTime(qint64 wallMs); ///< of a success that happened before the latest showMessage()
     void addHeading(QWidget* heading); ///< above the text; takes ownership
     /// For a strip on a card of its own: it has no background, and its text is bold above a detail. No page moves
@@ -68,6 +70,8 @@ private:
     Tone m_tone = Tone::Info;
     bool m_isFloating = false;
     bool m_keepsWarnings = false;
+    bool m_isDismissible = false;
+    QString m_dismissed; // the text and the detail
     QString m_ownDetail; // without the line of a later success
     QVBoxLayout* m_texts = nullptr;
     QLabel* m_icon = nullptr;
