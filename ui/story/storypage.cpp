@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/storypage.h"
 
+#include "base/durationtext.h"
 #include "base/files/savefile.h"
 #include "card/cardview.h"
 #include "common/presentation.h"
@@ -124,7 +125,6 @@ QLayout* StoryPage::buildHeader()
     // The periods of the Activity pane, in the order of ActivityPeriod.
     for (const QString& text : { tr("Last 2 minutes"), tr("Last 15 minutes"), tr("Last 2 hours"), tr("Last 24 hours") })
         m_since->addItem(text, activityBarMs(ActivityPeriod(m_since->count())) * activityBarCount);
-    m_since->setPlaceholderText(tr("Zoomed in"));
     connect(m_since, &QComboBox::activated, this, [this](int index) {
         m_preset = index;
         m_focusMs = 0;
@@ -203,6 +203,7 @@ void StoryPage::wireSources()
         if (std::exchange(advised, advises) != advises)
             refresh();
     });
+    connect(m_sentence, &MessageStrip::closed, this, &StoryPage::fitChart);
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
     connect(m_holds->model(), &HistoryModel::arranged, this, &StoryPage::showCount);
     connect(m_tabs, &QTabWidget::currentChanged, this, &StoryPage::showCount);
@@ -488,14 +489,17 @@ void StoryPage::showChronicle(const ChronicleJob& job)
 
     m_holds->setEvents(job.events);
     m_lanes->setChronicle(chronicle, hasHolds ? chart : nullptr, showsPreset ? presetPeriod(*chart) : SelectedPeriod());
+    // The chart has its room while the history is read, so that the tabs do not move when it appears.
+    QSizePolicy policy = m_lanes->sizePolicy();
+    policy.setRetainSizeWhenHidden(!m_isRead && !m_locks.isEverything());
+    m_lanes->setSizePolicy(policy);
     m_lanes->setHidden(chronicle.lanes.isEmpty());
     showSentence(chronicle);
 
     // The list must not name a period of which the chart shows only a small part.
     const SelectedPeriod whole = hasHolds && !showsPreset ? presetPeriod(*chart) : SelectedPeriod();
     const bool isZoomed = whole.isSet() && 2 * (chronicle.untilMs - chronicle.fromMs) < whole.untilMs - whole.fromMs;
-    if (!m_since->view()->isVisible())
-        m_since->setCurrentIndex(isZoomed ? -1 : m_preset);
+    showPreset(isZoomed);
 
     if (isFirstChart && showsPreset) {
         m_isTimeRequested = false;
@@ -504,6 +508,21 @@ void StoryPage::showChronicle(const ChronicleJob& job)
         if (window()->focusWidget() == m_back)
             m_lanes->setFocus(Qt::OtherFocusReason);
     }
+}
+
+/// The list names a period only if the history covers most of it, or while the user is choosing one.
+void StoryPage::showPreset(bool isZoomed)
+{
+    const LockHistory* history = m_history ? m_history->get() : nullptr;
+    const bool isShort = history && history->firstMs > 0 && 2 * (history->lastMs - history->firstMs) < presetMs();
+    const bool isChoosing = m_isPresetChosen && focusWidget() == m_since;
+    if (m_since->view()->isVisible())
+        return;
+
+    m_since->setPlaceholderText(
+        isShort && !isZoomed ? tr("Since %1").arg(wallSecondText(history->firstMs)) : tr("Zoomed in"));
+    m_since->setCurrentIndex(isZoomed || (isShort && !isChoosing) ? -1 : m_preset);
+    m_since->update();
 }
 
 void StoryPage::showSentence(const LockChronicle& chronicle)
@@ -528,7 +547,9 @@ void StoryPage::showSentence(const LockChronicle& chronicle)
     if (m_isSentenceHeld && (m_sentence->isHidden() || m_sentence->text() == limits))
         return;
 
-    if (!isNeedless && (m_isSentenceHeld || (!repeatsCard && !repeatsFinding)))
+    const bool showsVerdict = !isNeedless && (m_isSentenceHeld || (!repeatsCard && !repeatsFinding));
+    m_sentence->setDismissible(!showsVerdict && m_reader->lastWasUnrecorded());
+    if (showsVerdict)
         m_sentence->showMessage(tone, chronicle.sentence, QString(fix + u'\n' + limits).trimmed());
     else if (!limits.isEmpty())
         m_sentence->showMessage(Tone::Neutral, limits);

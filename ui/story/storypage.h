@@ -106,6 +106,7 @@ private:
     void focusOn(qint64 ms);
     void refresh();
     void showChronicle(const ChronicleJob& job);
+    void showPreset(bool isZoomed);
     void showSentence(const LockChronicle& chronicle);
     void fitChart();
     void showCount();

@@ -25,7 +25,9 @@ namespace {
 
 constexpr int storyAxisHeight = 26;
 constexpr int storyLegendHeight = 24;
-constexpr int lowestHoldScale = 56;
+constexpr int lowestHoldScale = 44;
+/// Even on a low page, the scale has room to give to the lanes that a trace adds, so that the tabs below stay in place.
+constexpr int lowestStoryChart = lowestHoldScale + 5 * LaneFrame::laneHeight + storyAxisHeight + storyLegendHeight;
 constexpr LaneFrame::Margins storyMargins {
     .gutter = 230, .right = 18, .ruler = 6, .legend = storyAxisHeight + storyLegendHeight
 };
@@ -281,8 +283,8 @@ void StoryView::arrangeLanes()
         ++rows;
     }
     const int lanesHeight = int(rows) * LaneFrame::laneHeight + margins.legend + 2 * frameWidth();
-    if (m_chart)
-        margins.ruler = std::max(m_room - lanesHeight, lowestHoldScale);
+    if (m_chart || rows == 0)
+        margins.ruler = std::max(std::max(m_room, lowestStoryChart) - lanesHeight, lowestHoldScale);
     m_axis.setMargins(margins);
     setFixedHeight(margins.ruler + lanesHeight);
     m_axis.setLaneCount(size_t(m_laneNames.size()));

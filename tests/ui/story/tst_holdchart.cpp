@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/session.h"
@@ -136,6 +137,7 @@ private Q_SLOTS:
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
     void theChartTakesTheFocus();
+    void aShortHistoryNamesItsStart();
     void theListNamesOnlyAPeriodThatIsShown();
     void theChartTakesAtMostHalfOfThePage();
     void aLateReadingGivesTheWholeTtl();
@@ -334,9 +336,21 @@ void HoldChartTest::theListNamesOnlyAPeriodThatIsShown()
     QTRY_COMPARE_WITH_TIMEOUT(presets->currentIndex(), -1, chartPatience);
     QVERIFY(shop.view.axis().length() < 75'000);
 
+    presets->setFocus();
     QTest::keyClick(presets, Qt::Key_End);
     QTRY_VERIFY_WITH_TIMEOUT(shop.view.axis().length() > 150'000, chartPatience);
     QCOMPARE(presets->currentIndex(), presets->count() - 1);
+}
+
+void HoldChartTest::aShortHistoryNamesItsStart()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(100);
+    QVERIFY(shop.open());
+
+    const auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
+    QCOMPARE(presets->currentIndex(), -1);
+    QCOMPARE(presets->placeholderText(), u"Since "_s + wallSecondText(shop.view.picture().chart->known.fromMs));
 }
 
 void HoldChartTest::theChartTakesTheFocus()

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/contentioncause.h"
+#include "assessment/advice/contentiontext.h"
+#include "base/durationtext.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/problemwatch.h"
 #include "deployment/traceflow.h"
@@ -115,6 +119,8 @@ private Q_SLOTS:
     void cleanup();
     void tableLanesAndSentenceNameTheSameClients_data();
     void tableLanesAndSentenceNameTheSameClients();
+    void theTabsStayAndAFixedCauseIsPast_data();
+    void theTabsStayAndAFixedCauseIsPast();
     void aGroupShowsItsWaitChains();
     void aKeyShowsItsPeriodAndNoOtherProblem();
     void withoutMonitorTheTokensNameTheHolders();
@@ -285,6 +291,47 @@ void ClientsPageTest::tableLanesAndSentenceNameTheSameClients()
     const QString all = allText(page()) + lanes().accessibleDescription() + tableHolds().keys().join(u' ');
     QVERIFY2(!all.contains(u"api-") && !all.contains(u"127.0.0.1"), qPrintable(all));
     keepPictures(u"clients-presented-"_s + row);
+}
+
+void ClientsPageTest::theTabsStayAndAFixedCauseIsPast_data()
+{
+    QTest::addColumn<QSize>("size");
+    QTest::newRow("small") << QSize(800, 600);
+    QTest::newRow("wide") << QSize(1280, 720);
+}
+
+void ClientsPageTest::theTabsStayAndAFixedCauseIsPast()
+{
+    QFETCH(QSize, size);
+    m_window->shell->resize(size);
+    WalletWorkers workers(m_server->server->port(), "lock:wallet:7", false);
+    QTRY_VERIFY_WITH_TIMEOUT(workers.holds() >= 60, clientsPatience);
+
+    open("lock:wallet:7");
+    const auto* tabs = page().findChild<QTabWidget*>();
+    // On a narrow page, the card is above the chart, and grows by the trace's sentence.
+    const bool isNarrow = size.width() < 900;
+    const auto top = [&] { return tabs->y() - (isNarrow ? lanes().y() : 0); };
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("periodCard") && ShellFixture::settle(m_tab), clientsPatience);
+    const int before = top();
+    keepPicture(*m_window->shell, u"tabs-before-%1"_s.arg(size.width()));
+
+    QVERIFY(startTrace());
+    QTRY_VERIFY_WITH_TIMEOUT(laneHolds().size() == 3 && sentence().contains(u"far longer"), clientsPatience);
+    const int enough = workers.holds() + 30;
+    QTRY_VERIFY_WITH_TIMEOUT(workers.holds() >= enough, clientsPatience);
+    QVERIFY(finishTrace());
+    keepPicture(*m_window->shell, u"tabs-after-%1"_s.arg(size.width()));
+    QCOMPARE(top(), before);
+
+    // The page follows the answer line, whose own tests show when a cause is over.
+    auto* trace = m_tab->findChild<SessionTrace*>();
+    TracedCause over { TracedCause::State::Over, explainedContention(*flow().report(), {}).groups.constFirst() };
+    over.endMs = flow().report()->startedMs + flow().report()->durationMs;
+    trace->noteCauses({ { TracedCause::State::Live, over.group, 0, over.endMs } });
+    trace->noteCauses({ over });
+    QCOMPARE(sentence(), pastContentionHeadline(over.group, wallSecondText(over.endMs)));
+    QCOMPARE(m_window->visible<MessageStrip>("clientSentence")->detail(), QString());
 }
 
 void ClientsPageTest::aGroupShowsItsWaitChains()
