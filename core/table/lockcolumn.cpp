@@ -82,7 +82,7 @@ QString waitersCellValue(const ColumnCell& cell)
     if (cell.lock.extras->waiters < 0)
         return cell.style.unknown;
     if (cell.style.namesRefusals && cell.lock.extras->evidence && assess(cell.lock).isOnlyRefused())
-        return QCoreApplication::translate("lockscope::LockColumns", "0 seen");
+        return QCoreApplication::translate("lockscope::LockColumns", "refused");
 
     const QString count = QString::number(cell.lock.extras->waiters);
     return isWaiterCountExact(cell.lock) ? count : QString(cell.style.atLeast + count);

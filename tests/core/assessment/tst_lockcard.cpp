@@ -182,7 +182,7 @@ void LockCardTest::refusedClientsAreNoWaitersInTheList()
 
     const SharedLock lock = locks.shown("lock:a");
     QCOMPARE(lockCard(lock, cardContextOf(locks)).fact(CardFact::Waiters).text.section(u' ', -1), u"refused");
-    QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"0 seen");
+    QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"refused");
 }
 
 void LockCardTest::aMixedSelectionAdvisesNoRelease()
