@@ -277,8 +277,12 @@ void AnswerLineTest::aSlowWorkerIsNotedAndNamedWhileTheButtonsStay()
     QCOMPARE(line->tone(), Tone::Warning);
     QCOMPARE(tab->summary().tally.problems, 0);
     const QRect show = placeOf(u"showAnswer"_s);
-    QVERIFY(window.click("diagnoseAnswer"));
+
+    // The button vanishes with the first click, and the second must not open the lock's page.
+    const QPoint diagnose = line->mapTo(line->window(), placeOf(u"diagnoseAnswer"_s).center());
+    QTest::mouseDClick(line->window()->windowHandle(), Qt::LeftButton, {}, diagnose);
     QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
+    QVERIFY(line->isVisible() && !window.visible("storyPage"));
     flow->cancel();
 
     flow->setDuration(120s);
