@@ -126,7 +126,7 @@ QString slowdownSentence(const GroupNews& news)
 
 QString pastCauseSentence(const AnswerReading& reading, const GroupNews& news)
 {
-    const QString time = wallSecondText(news.traced->endMs);
+    const QString time = wallSecondText(news.traced->appliedMs());
     return reading.hidesNames
         ? AnswerWords::tr("At %1, a trace found why clients waited for %2.").arg(time, news.name())
         : pastContentionHeadline(news.traced->group, time);

@@ -92,6 +92,25 @@ void followRunningCause(TracedCause& traced, const LockTrends& trends)
         traced.state = TracedCause::State::Over;
 }
 
+/// The live holds need many seconds to show that slow holds have stopped, and a trace may have run for longer still.
+void dateEndedSlowCause(TracedCause& traced, const ActivityLog& log)
+{
+    const bool hasEnded = traced.hasEased || traced.state == TracedCause::State::Over;
+    if (!hasEnded || traced.lastSlowMs != 0 || !isAboutSlowHolds(traced.group))
+        return;
+
+    const qint64 leastSlowMs = slowHoldsOfCause(traced.group).slowMs / 2;
+    const qint64 barMs = activityBarMs(log.period());
+
+    traced.lastSlowMs = traced.endMs;
+    for (qint64 agoMs = 0; agoMs < barMs * activityBarCount; agoMs += barMs) {
+        if (log.latest(traced.place(), agoMs + barMs).sums.lengths.atLeast(leastSlowMs).count() > 0) {
+            traced.lastSlowMs = log.endMs() - agoMs;
+            break;
+        }
+    }
+}
+
 /// Once a trouble has eased, a different cause of the same trace would describe the mean of two phases.
 std::optional<TracedCause> easedCauseOf(const TracedCause& earlier, const ContentionGroup& group, bool isFinal)
 {
@@ -141,6 +160,7 @@ void TracedCauses::take(const TraceReport& trace, const std::optional<QByteArray
         if (same != before.end() && same->endMs == endMs && same->state != Tracing) {
             traced.state = same->state;
             traced.confirmedMs = same->confirmedMs;
+            traced.lastSlowMs = same->lastSlowMs;
         }
 
         m_causes.removeIf([&traced](const TracedCause& earlier) { return earlier.place() == traced.place(); });
@@ -156,6 +176,7 @@ void TracedCauses::follow(const LockTrends& trends)
     for (TracedCause& traced : m_causes) {
         followRunningCause(traced, trends);
         followSlowCause(traced, trends);
+        dateEndedSlowCause(traced, trends.log(ActivityPeriod::TwoMinutes));
     }
 }
 

@@ -4,6 +4,8 @@
 #include "locks/evidence/contention.h"
 #include "trends/locktrends.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 /// What a trace has found about the waits of one lock group. A value; times are wall clock.
@@ -21,10 +23,13 @@ struct TracedCause {
     qint64 startedMs = 0; ///< of the trace, like the next
     qint64 endMs = 0;
     qint64 confirmedMs = 0; ///< `endMs`, or the later time at which the live holds last showed the cause
+    qint64 lastSlowMs = 0; ///< when the last of its slow holds ended, once they have stopped; else 0
     double peakBusy = 0; ///< the highest share of time for which the live holds held the busiest key during the trace
     bool hasEased = false; ///< the live holds no longer showed the trouble while the trace ran
 
     [[nodiscard]] LockPlace place() const { return { group.database, group.pattern }; }
+    /// The latest time of the trace at which the cause is known to have applied.
+    [[nodiscard]] qint64 appliedMs() const { return lastSlowMs == 0 ? endMs : std::min(lastSlowMs, endMs); }
 };
 
 /// Keeps the causes of waits from the traces of one deployment, including those of single keys, which no ProblemReport

@@ -75,8 +75,8 @@ ClientList tracedClientList(const ContentionGroup& group, const Contention& all,
     }
 
     if (eased) {
-        list.explanation
-            = pastContentionHeadline(eased->group, wallSecondText(eased->endMs), namedClientText(eased->group, namer));
+        list.explanation = pastContentionHeadline(
+            eased->group, wallSecondText(eased->appliedMs()), namedClientText(eased->group, namer));
     } else if (group.cause != ContentionCause::None) {
         list.explanation = contentionExplanation(group, all, namedClientText(group, namer)) + u' ' + group.nextStep;
     }

@@ -292,6 +292,7 @@ private Q_SLOTS:
     void aHealthyPeriodicTaskGetsNoNote();
     void aRunningTraceDoesNotOutlastTheTrouble_data();
     void aRunningTraceDoesNotOutlastTheTrouble();
+    void aPastCauseHasTheTimeOfItsHolds();
     void aStoppedWorkerIsListedOnce();
     void aStoppedTraceIsDated();
     void theGoodAnswerHasNoCounter();
@@ -803,6 +804,26 @@ void WaitingLineTest::aRunningTraceDoesNotOutlastTheTrouble()
         QVERIFY2(lines.at(second).isTrouble != isFixed, qPrintable(lines.at(second).sentence));
     QVERIFY2(stage.line().isAllClear == isFixed, qPrintable(stage.line().sentence));
     QCOMPARE(stage.entries().constLast().rank == AnswerRank::Past, isFixed);
+}
+
+void WaitingLineTest::aPastCauseHasTheTimeOfItsHolds()
+{
+    // The trace ends before or after the live holds have shown the fix.
+    for (const int traceSeconds : { 45, 90 }) {
+        LineStage stage({ {}, {}, { 3000, 100 } }, false);
+        stage.run(30);
+        const qint64 fixedMs = stage.shop.wallMs + 30'000;
+        stage.trace(traceSeconds, false, [&](int second) {
+            if (second == 30)
+                stage.workers = healthyLineWorkers();
+        });
+        stage.run(60);
+
+        const TracedCause cause = stage.causes.all().value(0);
+        QCOMPARE_LE(qAbs(cause.appliedMs() - fixedMs), 5000);
+        const QString sentence = stage.entries().constLast().note.sentence;
+        QVERIFY2(sentence.contains(LineStage::clockText(cause.appliedMs())), qPrintable(sentence));
+    }
 }
 
 void WaitingLineTest::aStoppedWorkerIsListedOnce()

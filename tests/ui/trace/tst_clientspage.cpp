@@ -261,8 +261,7 @@ void ClientsPageTest::tableLanesAndSentenceNameTheSameClients()
         const auto hasAllHolds = [&](const QString& name) { return drawn[name] >= table[name] && table[name] > 3; };
         return table.size() == drawn.size() && std::all_of(table.keyBegin(), table.keyEnd(), hasAllHolds);
     };
-    QCOMPARE(
-        tableHolds().keys(), (QStringList { u"api-1 (127.0.0.1)"_s, u"api-2 (127.0.0.1)"_s, u"api-3 (127.0.0.1)"_s }));
+    QCOMPARE(tableHolds().keys().join(u", "), u"api-1 (127.0.0.1), api-2 (127.0.0.1), api-3 (127.0.0.1)"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(agrees(), qPrintable(QDebug::toString(laneHolds())), clientsPatience);
     QVERIFY2(sentence().startsWith(u"api-3 (127.0.0.1) "), qPrintable(sentence()));
     QVERIFY(lanes().accessibleDescription().contains(u"Holds of api-3"));
