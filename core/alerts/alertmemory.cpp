@@ -236,21 +236,17 @@ QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& sub
         json.endObject();
     }
     json.endArray();
-    json.beginArray("subjects");
-    for (const auto& [name, subject] : subjects) {
-        json.beginObject();
+    json.objects("subjects", subjects, [&](const auto& entry) {
+        const AlertSubject& subject = entry.second;
         json.field("db", subject.database);
         json.field("key", latin(subject.key));
         json.field("count", subject.count);
         if (subject.lock)
             to.lock(*subject.lock);
-        json.beginArray("findings");
-        for (const AlertFinding& finding : subject.findings)
+        json.array("findings", subject.findings, [&](const AlertFinding& finding) {
             to.finding(subject, finding, rules[finding.rule].name, numbers.value(finding.group, -1));
-        json.endArray();
-        json.endObject();
-    }
-    json.endArray();
+        });
+    });
     if (!visibility.hiddenWhy.isEmpty()) {
         json.field("hidden", visibility.hiddenWhy);
         json.field("hidden_since_ms", visibility.hiddenSinceMs);

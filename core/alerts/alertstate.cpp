@@ -244,17 +244,11 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
 Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArrayView memory)
 {
     return saveObject(files.state, [&](JsonWriter& json) {
-        const auto list = [&json](const char* name, const auto& items, const auto& write) {
-            json.beginArray(name);
-            for (const auto& item : items)
-                write(json, item);
-            json.endArray();
-        };
         writeMoment(json, "saved_at", state.savedMs);
         json.field("heartbeat_ms", state.heartbeatMs);
         json.field("partial", !state.remarks.coverage.isComplete());
-        list("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
-        list("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
+        json.array("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
+        json.array("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
         json.field("process", QCoreApplication::applicationPid());
         json.field("server", state.server);
         json.field("scope", state.scope);
@@ -264,9 +258,9 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
             json.field("why", state.blindness->why);
             json.endObject();
         }
-        list("notices", state.notices, writeNotice);
-        list("hook_runs", state.runs, writeHookRun);
-        list("open", state.open, [](JsonWriter& to, const HookTask& task) {
+        json.array("notices", state.notices, writeNotice);
+        json.array("hook_runs", state.runs, writeHookRun);
+        json.array("open", state.open, [](JsonWriter& to, const HookTask& task) {
             to.beginObject();
             to.field("hook", task.hook.name);
             to.name("notice");
@@ -299,12 +293,8 @@ Status addSilence(const AlertFiles& files, const Silence& silence)
     silences->removeIf([&silence](const Silence& other) { return other.match == silence.match; });
     if (silence.untilMs > silence.madeMs)
         silences->append(silence);
-    return saveObject(files.silences, [&silences](JsonWriter& json) {
-        json.beginArray("silences");
-        for (const Silence& one : std::as_const(*silences))
-            writeSilence(json, one);
-        json.endArray();
-    });
+    return saveObject(
+        files.silences, [&silences](JsonWriter& json) { json.array("silences", *silences, writeSilence); });
 }
 
 QString standardAlertFile()

@@ -93,19 +93,10 @@ void writeNotice(JsonWriter& json, const Notice& notice)
     json.field("evidence", notice.evidence);
     json.fieldOrNull("holder", notice.holder);
     json.field("id", notice.id);
-    json.beginArray("joined");
-    for (const QByteArray& key : notice.joined)
-        json.string(displayText(key));
-    json.endArray();
+    json.array("joined", notice.joined, [&](const QByteArray& key) { json.string(displayText(key)); });
     json.field("key_count", qint64(notice.keyCount));
-    json.beginArray("keys");
-    for (const NoticedLock& lock : notice.locks)
-        json.string(displayText(lock.key));
-    json.endArray();
-    json.beginArray("locks");
-    for (const NoticedLock& lock : notice.locks)
-        writeLock(json, lock);
-    json.endArray();
+    json.array("keys", notice.locks, [&](const NoticedLock& lock) { json.string(displayText(lock.key)); });
+    json.array("locks", notice.locks, writeLock);
     json.fieldOrNull("look", notice.look);
     json.fieldOrNull("mend", notice.mend);
     if (notice.replaces) {
@@ -117,10 +108,7 @@ void writeNotice(JsonWriter& json, const Notice& notice)
         json.field("replaces", std::nullopt);
     }
     json.field("rule", notice.rule);
-    json.beginArray("rules");
-    for (const QString& rule : notice.rules)
-        json.string(rule);
-    json.endArray();
+    json.array("rules", notice.rules);
     json.field("server", notice.server);
     json.field("severity", alertSeverityName(notice.severity));
     json.name("silenced");

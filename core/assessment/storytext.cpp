@@ -274,9 +274,7 @@ QString doubleRunText(const LockStory& story)
 void writeStory(JsonWriter& json, const LockStory& story)
 {
     const auto positive = [](qint64 value) { return value > 0 ? std::optional(value) : std::nullopt; };
-    json.beginArray("events");
-    for (const StoryEvent& event : story) {
-        json.beginObject();
+    json.objects("events", story, [&](const StoryEvent& event) {
         json.timeField("at", event.atMs);
         json.timeField("until", positive(event.untilMs));
         if (event.key.isEmpty())
@@ -294,9 +292,7 @@ void writeStory(JsonWriter& json, const LockStory& story)
         json.field("ttl_ms", positive(event.ttlMs));
         json.field("overlap_ms", positive(event.overlapMs));
         json.field("certain", event.isCertain);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace lockscope

@@ -70,29 +70,19 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
     writeLockChecks(m_writer, strategy.checks());
     count("violation_count", strategy.violations());
     count("violated_runs", quint64(strategy.violatedRuns()));
-    m_writer.beginArray("faults_not_injected");
-    const QStringList missed = strategy.faultsNotInjected();
-    for (const QString& fault : missed)
-        m_writer.string(fault);
-    m_writer.endArray();
+    m_writer.array("faults_not_injected", strategy.faultsNotInjected());
     estimate("sections_per_s", strategy.sectionsPerSecond);
     estimate("acquire_p99_ms", strategy.acquireP99);
     estimate("attempts_per_section", strategy.attemptsPerSection);
     estimate("fairness", strategy.fairness);
-    m_writer.beginArray("runs");
-    for (const RunFigures& figures : strategy.runs)
-        run(figures);
-    m_writer.endArray();
+    m_writer.array("runs", strategy.runs, [&](const RunFigures& figures) { run(figures); });
     m_writer.endObject();
 }
 
 QByteArray ComparisonWriter::write()
 {
     m_writer.beginObject();
-    m_writer.beginArray("comparison");
-    for (const ComparedStrategy& one : m_report.strategies)
-        strategy(one);
-    m_writer.endArray();
+    m_writer.array("comparison", m_report.strategies, [&](const ComparedStrategy& one) { strategy(one); });
     count("repeats", quint64(m_report.plan.repeats));
     m_writer.timeField("started_at", m_report.startedAt.toMSecsSinceEpoch());
     m_writer.field("interrupted", m_report.interrupted);

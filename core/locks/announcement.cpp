@@ -58,20 +58,13 @@ void writeAnnouncementObject(JsonWriter& json, const Announcement& announcement,
     json.field("id", announcement.id);
     json.field("action", announcedActionName(announcement.action));
     json.field("db", announcement.database);
-    json.beginArray("keys");
-    for (const AnnouncedLock& lock : announcement.locks)
-        json.string(displayText(lock.key));
-    json.endArray();
-    json.beginArray("locks");
-    for (const AnnouncedLock& lock : announcement.locks) {
-        json.beginObject();
+    json.array("keys", announcement.locks, [&](const AnnouncedLock& lock) { json.string(displayText(lock.key)); });
+    json.objects("locks", announcement.locks, [&](const AnnouncedLock& lock) {
         json.bytes("key", lock.key);
         json.fieldOrNull("token_fingerprint", lock.fingerprint);
         if (isReceived)
             writeAnnouncedTime(json, "ended_at", lock.endedMs);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.field("user", announcedText(announcement.user, longestAnnouncedName));
     json.field("host", announcedText(announcement.host, longestAnnouncedName));
     json.field("reason", announcedText(announcement.reason, longestAnnouncedReason));

@@ -195,13 +195,7 @@ QByteArray ageFileText(const ServerHolds& own, const std::vector<ServerHolds>& o
 
     if (!others.empty()) {
         room = mostStoredAges;
-        json.beginArray("others");
-        for (const ServerHolds& section : others) {
-            json.beginObject();
-            writeAgeSection(json, section, room, now);
-            json.endObject();
-        }
-        json.endArray();
+        json.objects("others", others, [&](const ServerHolds& section) { writeAgeSection(json, section, room, now); });
     }
     json.endObject();
     return json.take().append('\n');

@@ -91,18 +91,10 @@ void writeKeyActivity(JsonWriter& json, const std::optional<KeyActivity>& activi
         return;
     }
 
-    json.beginArray("accesses");
-    for (const KeyAccess& access : activity->accesses)
-        writeKeyAccess(json, access);
-    json.endArray();
+    json.array("accesses", activity->accesses, writeKeyAccess);
 
-    json.beginArray("commands");
-    for (const KeyCommand& command : activity->commands) {
-        json.beginObject();
-        writeKeyCommandFields(json, command);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects(
+        "commands", activity->commands, [&](const KeyCommand& command) { writeKeyCommandFields(json, command); });
 }
 
 QString accessClientText(const KeyAccess& access)

@@ -25,15 +25,11 @@ void writeNumberOrNull(JsonWriter& json, QByteArrayView name, qint64 value, bool
 
 void writeNodes(JsonWriter& json, const QList<AuditNodeResult>& nodes)
 {
-    json.beginArray("nodes");
-    for (const AuditNodeResult& node : nodes) {
-        json.beginObject();
+    json.objects("nodes", nodes, [&](const AuditNodeResult& node) {
         json.field("node", node.node);
         json.field("outcome", QString::fromUtf8(node.outcome));
         json.fieldOrNull("error", node.error);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeAftermath(JsonWriter& json, const std::optional<AuditAftermath>& aftermath)

@@ -5,16 +5,11 @@ namespace lockscope {
 
 void writeBlindSpots(JsonWriter& json, const Coverage& coverage)
 {
-    json.beginArray("blind_spots");
-    const QList<BlindSpot> spots = coverage.blindSpots();
-    for (const BlindSpot& spot : spots) {
-        json.beginObject();
+    json.objects("blind_spots", coverage.blindSpots(), [&](const BlindSpot& spot) {
         json.field("kind", blindSpotName(spot.kind));
         json.field("message", spot.message);
         json.field("could_change_answer", spot.couldChangeAnswer);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeCoverage(JsonWriter& json, const Coverage& coverage)

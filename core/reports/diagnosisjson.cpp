@@ -77,25 +77,19 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
 
 void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 {
-    json.beginArray("keys");
-    for (const QByteArray& key : problem.keys)
-        json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key));
-    json.endArray();
+    json.array("keys", problem.keys,
+        [&](const QByteArray& key) { json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key)); });
     writeProblemCount(json, "key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
     json.field("key_count_bound", countBoundName(problem.isKeyCountExact));
     writeProblemCount(json, "db", problem.database);
-    json.beginArray("locks");
-    for (const SharedLock& lock : problem.locks) {
-        json.beginObject();
+    json.objects("locks", problem.locks, [&](const SharedLock& lock) {
         json.bytes("key", lock->key);
         json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
         json.fieldOrNull("token_fingerprint", PublicToken(*lock).fingerprint());
         json.fieldOrNull("job", lock->extras->job);
         writeProblemCount(
             json, "ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeProblem(JsonWriter& json, const Problem& problem, const Incident& incident)
@@ -148,10 +142,8 @@ void writeMemory(JsonWriter& json, const Recollection* memory)
     if (!memory || memory->sources.isEmpty())
         return json.null();
     json.beginObject();
-    json.beginArray("sources");
-    for (const MemorySource source : memory->sources)
-        json.string(QString::fromLatin1(sourceNames[size_t(source)]));
-    json.endArray();
+    json.array("sources", memory->sources,
+        [&](MemorySource source) { json.string(QString::fromLatin1(sourceNames[size_t(source)])); });
     json.timeField("since", memory->sinceMs);
     json.endObject();
 }
@@ -172,10 +164,7 @@ void writeIncidentHistory(JsonWriter& json, const Incident& incident)
     }
     json.endArray();
     writeIncidentActions(json, incident.actions);
-    json.beginArray("incidents");
-    for (const RecordedIncident& past : incident.past)
-        writePastIncident(json, past);
-    json.endArray();
+    json.array("incidents", incident.past, writePastIncident);
 }
 
 void writeQueryAnswer(JsonWriter& json, const Incident& incident)
@@ -191,12 +180,10 @@ void writeQueryAnswer(JsonWriter& json, const Incident& incident)
         json.null();
     }
     writeMatches(json, answer ? answer->matches : QList<LockMatch>());
-    json.beginArray("matched_problems");
-    for (const Problem& problem : incident.diagnosis.problems) {
+    json.array("matched_problems", incident.diagnosis.problems, [&](const Problem& problem) {
         if (answer && answer->matchedAs == MatchedAs::Name && !problem.keys.isEmpty())
             writeProblem(json, problem, incident);
-    }
-    json.endArray();
+    });
     writeStory(json, answer ? answer->story : LockStory());
 }
 
@@ -225,16 +212,10 @@ QByteArray incidentToJson(const Incident& incident)
     writeProblemCount(json, "possible_locks", qint64(diagnosis.possibleLocks));
     writeProblemCount(json, "non_locks", qint64(incident.nonLocks));
     writeMemory(json, diagnosis.memory.get());
-    json.beginArray("problems");
-    for (const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
-         const Problem& problem : counted.problems)
-        writeProblem(json, problem, incident);
-    json.endArray();
+    const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
+    json.array("problems", counted.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
     writeQueryAnswer(json, incident);
-    json.beginArray("facts");
-    for (const FactSheet& sheet : incident.facts)
-        writeFactSheet(json, sheet);
-    json.endArray();
+    json.array("facts", incident.facts, writeFactSheet);
     writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);
     if (diagnosis.wasTraced)
         writeContention(json, explainedContention(diagnosis));

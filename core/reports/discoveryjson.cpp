@@ -36,10 +36,7 @@ QByteArray discoveryToJson(const DiscoveryReport& report)
     const Completeness& whole = report.server.completeness;
     JsonWriter json;
     json.beginObject();
-    json.beginArray("proposals");
-    for (const PatternProposal& proposal : report.proposals)
-        writeProposal(json, proposal);
-    json.endArray();
+    json.array("proposals", report.proposals, writeProposal);
     writeServer(json, report.server, { report.takenAt, report.takenAtMs });
     writeOmissions(json, report.server);
     writeCoverage(json, coverageOf(report));

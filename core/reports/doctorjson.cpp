@@ -8,25 +8,17 @@ namespace lockscope {
 
 namespace {
 
-void writeTexts(JsonWriter& json, const char* name, const QStringList& texts)
-{
-    json.beginArray(name);
-    for (const QString& text : texts)
-        json.string(text);
-    json.endArray();
-}
-
 void writeFinding(JsonWriter& json, const Finding& finding)
 {
     json.beginObject();
     json.field("check", QByteArrayView(finding.check));
     json.field("severity", severityName(finding.severity));
-    writeTexts(json, "nodes", finding.nodes);
+    json.array("nodes", finding.nodes);
     json.fieldOrNull("title", finding.title);
     json.fieldOrNull("evidence", finding.evidence);
     json.fieldOrNull("why", finding.why);
     json.fieldOrNull("mend", finding.mend);
-    writeTexts(json, "commands", finding.commands);
+    json.array("commands", finding.commands);
     json.fieldOrNull("source", finding.source);
     json.endObject();
 }
@@ -39,16 +31,12 @@ void writeNode(JsonWriter& json, const NodeCapabilities& node)
     json.fieldOrNull("version", QString::fromUtf8(node.version));
     json.fieldOrNull("role", QString::fromUtf8(node.role));
     json.field("probe_ms", node.took.count());
-    json.beginArray("capabilities");
-    for (const Capability& capability : node.capabilities) {
-        json.beginObject();
+    json.objects("capabilities", node.capabilities, [&](const Capability& capability) {
         json.field("name", QByteArrayView(capability.name));
         json.field("state", capabilityStateName(capability.state));
         json.fieldOrNull("reason", capability.reason);
         json.fieldOrNull("consequence", capability.consequence);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.endObject();
 }
 
@@ -64,14 +52,8 @@ QByteArray doctorToJson(const DoctorReport& report)
     for (int severity = severityCount - 1; severity >= 0; --severity)
         json.field(severityName(Severity(severity)).data(), report.counts()[size_t(severity)]);
     json.endObject();
-    json.beginArray("findings");
-    for (const Finding& finding : report.findings)
-        writeFinding(json, finding);
-    json.endArray();
-    json.beginArray("capabilities");
-    for (const NodeCapabilities& node : report.nodes)
-        writeNode(json, node);
-    json.endArray();
+    json.array("findings", report.findings, writeFinding);
+    json.array("capabilities", report.nodes, writeNode);
     json.field("took_ms", report.took.count());
     json.timeField("taken_at", report.takenAtMs);
     json.endObject();

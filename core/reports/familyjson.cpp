@@ -77,19 +77,13 @@ void writePreview(JsonWriter& json, const FamilyOverview& overview)
     const DiscoveryReport& report = *overview.preview;
     const Completeness& whole = report.server.completeness;
     json.beginObject("preview");
-    json.beginArray("matches");
-    for (const FamilySighting& sighting : report.sightings)
-        writeSighting(json, *overview.registry, sighting);
-    json.endArray();
-    json.beginArray("group_matches");
-    for (const GroupSighting& sighting : report.groupSightings) {
-        json.beginObject();
+    json.array("matches", report.sightings,
+        [&](const FamilySighting& sighting) { writeSighting(json, *overview.registry, sighting); });
+    json.objects("group_matches", report.groupSightings, [&](const GroupSighting& sighting) {
         json.bytes("key", sighting.key);
         json.field("group", QLatin1StringView(sighting.group));
         json.field("listed", sighting.isLock);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.field("complete", isPreviewComplete(report));
     json.field("keys_scanned", qint64(whole.keysScanned));
     json.field("keys_expected", qint64(whole.keysExpected));
@@ -99,14 +93,10 @@ void writePreview(JsonWriter& json, const FamilyOverview& overview)
 
 void writeFaults(JsonWriter& json, QByteArrayView name, const QList<FamilyFileFault>& faults)
 {
-    json.beginArray(name);
-    for (const FamilyFileFault& fault : faults) {
-        json.beginObject();
+    json.objects(name, faults, [&](const FamilyFileFault& fault) {
         json.field("line", fault.line);
         json.field("message", fault.message);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace
@@ -115,14 +105,9 @@ QByteArray familiesToJson(const FamilyOverview& overview)
 {
     JsonWriter json;
     json.beginObject();
-    json.beginArray("families");
-    for (const QByteArray& name : overview.registry->names())
-        writeFamily(json, *overview.registry, overview.registry->byName(name));
-    json.endArray();
-    json.beginArray("groups");
-    for (const GroupDeclaration& group : overview.registry->groups())
-        writeDeclaredGroup(json, group);
-    json.endArray();
+    json.array("families", overview.registry->names(),
+        [&](const QByteArray& name) { writeFamily(json, *overview.registry, overview.registry->byName(name)); });
+    json.array("groups", overview.registry->groups(), writeDeclaredGroup);
     json.field("file", overview.file);
     json.field("file_exists", overview.fileExists);
     writeFaults(json, "faults", overview.faults);

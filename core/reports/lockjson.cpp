@@ -125,15 +125,11 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
 
 void writeSuspicions(JsonWriter& json, const LockRecord& record, const JsonInstant& now)
 {
-    json.beginArray("suspicions");
-    for (const Suspicion& suspicion : suspicionsOf(record)) {
-        json.beginObject();
+    json.objects("suspicions", suspicionsOf(record), [&](const Suspicion& suspicion) {
         json.field("kind", suspicionName(suspicion.kind));
         json.field("score", suspicion.score / 100.0);
         json.field("evidence", suspicionEvidence(record, suspicion.kind, now.steady));
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeVerdict(JsonWriter& json, const LockRecord& record, SteadyTime now)
@@ -155,13 +151,7 @@ void writeLockParts(JsonWriter& json, FamilyId family, const QByteArray& key)
         = family == FamilyId::None ? QByteArrayList() : FamilyRegistry::instance().family(family).parts(key);
     if (parts.isEmpty())
         return;
-    json.beginArray("parts");
-    for (const QByteArray& part : parts) {
-        json.beginObject();
-        json.bytes("key", part);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects("parts", parts, [&](const QByteArray& part) { json.bytes("key", part); });
 }
 
 void writeQueue(JsonWriter& json, std::optional<qint64> waiters, std::optional<qint64> fence)
@@ -237,9 +227,7 @@ void writeHolderAge(JsonWriter& json, const LockHolder& holder, const AgedLock& 
 void writeHolders(JsonWriter& json, const AgedLock& lock, const std::vector<LockHolder>& holders, quint64 count,
     const std::optional<qint64>& ttlMs, qint64 passed, bool isPast = false)
 {
-    json.beginArray("holders");
-    for (const LockHolder& holder : holders) {
-        json.beginObject();
+    json.objects("holders", holders, [&](const LockHolder& holder) {
         if (isPast)
             writeHolderToken(json, isPast, true, holder.token);
         else
@@ -250,9 +238,7 @@ void writeHolders(JsonWriter& json, const AgedLock& lock, const std::vector<Lock
             json.field("ttl_ms", qMax<qint64>(0, holder.ttlMs - passed));
         json.field("count", holder.count);
         writeHolderAge(json, holder, lock);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.field("holder_count", qint64(std::max<quint64>(count, holders.size())));
 }
 
@@ -350,13 +336,7 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen, const Lo
 void writeWaiters(JsonWriter& json, const LockInspection& seen)
 {
     json.fieldOrNull("waiters_reason", seen.waiters >= 0 ? QString() : seen.waitersReason);
-    json.beginArray("first_waiters");
-    for (const QByteArray& waiter : seen.firstWaiters) {
-        json.beginObject();
-        json.bytes("token", waiter);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects("first_waiters", seen.firstWaiters, [&](const QByteArray& waiter) { json.bytes("token", waiter); });
     json.field("free_permits", seen.freePermits);
     json.field("held", seen.exists && seen.held);
 }
@@ -370,23 +350,13 @@ void writeAuxiliaryFacts(JsonWriter& json, const LockInspection& seen)
     json.fieldOrNull("no_lock", seen.noLock);
     json.fieldOrNull("doubt", seen.doubt);
     writeWaiters(json, seen);
-    json.beginArray("together");
-    for (const QByteArray& key : seen.together) {
-        json.beginObject();
-        json.bytes("key", key);
-        json.endObject();
-    }
-    json.endArray();
-    json.beginArray("auxiliary");
-    for (const AuxiliaryFound& found : seen.auxiliary) {
-        json.beginObject();
+    json.objects("together", seen.together, [&](const QByteArray& key) { json.bytes("key", key); });
+    json.objects("auxiliary", seen.auxiliary, [&](const AuxiliaryFound& found) {
         json.bytes("key", found.key);
         json.field("role", found.role);
         json.field("type", QByteArrayView(found.type));
         json.field("ttl_ms", ttlOrNull(found.ttlMs));
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 /// The locks of a snapshot, in pieces. `details`: of a past; null: the present.

@@ -32,13 +32,9 @@ QByteArray gapToJson(const RecordedGap& gap)
 void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter>& filters)
 {
     const auto writeList = [&json](const char* listName, const QList<QByteArray>& values) {
-        json.beginArray(listName);
-        for (const QByteArray& value : values)
-            json.string(QString::fromUtf8(value));
-        json.endArray();
+        json.array(listName, values, [&](const QByteArray& value) { json.string(QString::fromUtf8(value)); });
     };
-    json.beginArray(name);
-    for (const RecordedFilter& filter : filters) {
+    json.array(name, filters, [&](const RecordedFilter& filter) {
         const LockSelection& selection = filter.selection;
         json.beginObject();
         json.field("export", filter.isExport);
@@ -48,8 +44,7 @@ void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter
         writeList("families", selection.families);
         json.field("db", selection.database ? std::optional<qint64>(*selection.database) : std::nullopt);
         json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 QByteArray coverageToJson(const LockHistory& history, const Coverage& coverage)
@@ -58,10 +53,7 @@ QByteArray coverageToJson(const LockHistory& history, const Coverage& coverage)
     json.beginObject();
     json.beginObject("coverage");
     writeFilters(json, "filters", history.filters);
-    json.beginArray("dbs");
-    for (const qint32 database : history.databases)
-        json.integer(database);
-    json.endArray();
+    json.array("dbs", history.databases);
     json.field("polled", history.wasPolled);
     json.field("unreadable_keys", qint64(history.unreadableKeys));
     json.field("unread_holds", qint64(history.unreadHolds));

@@ -48,13 +48,7 @@ void writeLeft(JsonWriter& json, const QList<QByteArray>& keys)
 {
     if (keys.isEmpty())
         return;
-    json.beginArray("left");
-    for (const QByteArray& key : keys) {
-        json.beginObject();
-        json.bytes("key", key);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects("left", keys, [&](const QByteArray& key) { json.bytes("key", key); });
 }
 
 void writeNext(JsonWriter& json, const std::optional<NextHolder>& next)
@@ -74,16 +68,12 @@ void writeNodeResults(JsonWriter& json, const QList<NodeRelease>& nodes)
 {
     if (nodes.isEmpty())
         return;
-    json.beginArray("nodes");
-    for (const NodeRelease& node : nodes) {
-        json.beginObject();
+    json.objects("nodes", nodes, [&](const NodeRelease& node) {
         json.field("node", node.node);
         json.field("outcome", releaseOutcomeName(node.outcome));
         writeToken(json, "token", !node.token.isEmpty(), node.token);
         json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace

@@ -34,16 +34,12 @@ QString releasedNodesText(const QList<NodeRelease>& nodes)
 
 void writeReleasedNodes(JsonWriter& json, const ForceReleaseResult& result)
 {
-    json.beginArray("nodes");
-    for (const NodeRelease& node : result.nodes) {
-        json.beginObject();
+    json.objects("nodes", result.nodes, [&](const NodeRelease& node) {
         json.field("node", node.node);
         json.field("outcome", releaseOutcomeName(node.outcome));
         json.fieldOrNull("found_fingerprint", reportedFingerprint(result, node.token));
         json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace
@@ -77,9 +73,7 @@ QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<For
     json.timeField("at", QDateTime::currentMSecsSinceEpoch());
     json.fieldOrNull("reason", request.reason);
     json.fieldOrNull("ticket", request.ticket);
-    json.beginArray("results");
-    for (const ForceReleaseResult& result : results) {
-        json.beginObject();
+    json.objects("results", results, [&](const ForceReleaseResult& result) {
         json.bytes("key", result.target.key);
         json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
         json.fieldOrNull("act", lockActName(result.target.act));
@@ -92,9 +86,7 @@ QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<For
         json.field("next_after_ms",
             result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
         writeReleasedNodes(json, result);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.endObject();
     return json.take() + '\n';
 }

@@ -51,10 +51,8 @@ void writeListening(JsonWriter& json, const WatchStatus& status)
 {
     json.field("listening", listenModeName(status.listening));
     json.field("listen", listenChoiceName(status.listenChoice));
-    json.beginArray("blind_spots");
-    for (const ListenLimit spot : listenLimits(status.listening, status.eventsDeferred > 0))
-        json.string(listenLimitName(spot));
-    json.endArray();
+    json.array("blind_spots", listenLimits(status.listening, status.eventsDeferred > 0),
+        [&](ListenLimit spot) { json.string(listenLimitName(spot)); });
     json.field("events_total", status.eventsTotal);
     json.field("events_merged", status.eventsMerged);
     json.field("events_deferred", status.eventsDeferred);
@@ -85,15 +83,11 @@ QString possibleVersions(const FoundFingerprint& found)
 
 void writeFingerprints(JsonWriter& json, const QList<FoundFingerprint>& fingerprints)
 {
-    json.beginArray("fingerprints");
-    for (const FoundFingerprint& found : fingerprints) {
-        json.beginObject();
+    json.objects("fingerprints", fingerprints, [&](const FoundFingerprint& found) {
         writeFamily(json, found.family);
         json.field("script", QString::fromUtf8(found.script));
         json.field("version", possibleVersions(found));
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 QLatin1StringView linkName(LinkState link)
@@ -151,27 +145,21 @@ void writeNodeState(JsonWriter& json, const NodeStatus& node)
 
 void writeNodeStates(JsonWriter& json, const WatchStatus& status)
 {
-    json.beginArray("node_states");
-    for (const NodeStatus& node : status.nodes) {
+    json.array("node_states", status.nodes, [&](const NodeStatus& node) {
         if (node.isMember)
             writeNodeState(json, node);
-    }
-    json.endArray();
+    });
 }
 
 /// What the server says of itself that an operator must know.
 void writeTroubles(JsonWriter& json, const QList<Error>& troubles)
 {
-    json.beginArray("troubles");
-    for (const Error& trouble : troubles) {
-        json.beginObject();
+    json.objects("troubles", troubles, [&](const Error& trouble) {
         json.field("node", trouble.endpoint);
         json.field("message", errorMessage(trouble));
         json.field("hint", errorHint(trouble));
         writeTrouble(json, trouble);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 bool isCount(const QByteArray& name, const QString& value)
@@ -202,39 +190,27 @@ void writeOmissions(JsonWriter& json, const WatchStatus& status)
     json.field("sampled_out", status.sampledOut);
     json.field("unreadable", status.unreadable);
     writeKeys(json, "unreadable_keys", status.unreadableKeys);
-    json.beginArray("dbs_left_out");
-    for (const qint32 database : status.databasesLeftOut)
-        json.integer(database);
-    json.endArray();
-    json.beginArray("dbs_with_keys");
-    for (const DatabaseKeys& found : status.elsewhere) {
-        json.beginObject();
+    json.array("dbs_left_out", status.databasesLeftOut);
+    json.objects("dbs_with_keys", status.elsewhere, [&](const DatabaseKeys& found) {
         json.field("db", found.database);
         json.field("keys", qint64(found.keys));
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeTrouble(JsonWriter& json, const Error& error)
 {
     const Diagnosis diagnosis = diagnose(error);
     json.fieldOrNull("trouble", QString(troubleName(diagnosis.trouble)));
-    json.beginArray("commands");
-    for (const QString& command : diagnosis.commands)
-        json.string(command);
-    json.endArray();
+    json.array("commands", diagnosis.commands);
 }
 
 void writeServer(JsonWriter& json, const WatchStatus& status, const JsonInstant& now)
 {
     json.beginObject("server");
-    json.beginArray("nodes");
-    for (const NodeStatus& node : status.nodes) {
+    json.array("nodes", status.nodes, [&](const NodeStatus& node) {
         if (node.isMember)
             json.string(node.name);
-    }
-    json.endArray();
+    });
     json.fieldOrNull("followed_from", status.followedFrom);
     json.field("db", status.database);
     writeDatabases(json, status);

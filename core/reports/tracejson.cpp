@@ -46,21 +46,14 @@ void writeTracedClients(JsonWriter& json, const TracedLock& lock)
         json.null();
     else
         writeTracedHolder(json, lock.holders.first());
-    json.beginArray("holders");
-    for (const TracedHolder& holder : lock.holders)
-        writeTracedHolder(json, holder);
-    json.endArray();
-    json.beginArray("waiters");
-    for (const TracedWaiter& waiter : lock.waiters) {
-        json.beginObject();
+    json.array("holders", lock.holders, writeTracedHolder);
+    json.objects("waiters", lock.waiters, [&](const TracedWaiter& waiter) {
         writeTracedClient(json, waiter.client);
         writeTracedCount(json, "attempts", waiter.attempts);
         writeTracedCount(json, "waiting_ms", waiter.waitingMs);
         json.field("style", QLatin1StringView(styles[size_t(waiter.style)]));
         json.field("waiting", waiter.isWaiting);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeTracedLock(JsonWriter& json, const TracedLock& lock)
@@ -93,10 +86,7 @@ void writeTracedLock(JsonWriter& json, const TracedLock& lock)
 
 void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<TracedClient>& clients)
 {
-    json.beginArray(name);
-    for (const TracedClient& client : clients)
-        json.string(tracedUtf8(client.address));
-    json.endArray();
+    json.array(name, clients, [&](const TracedClient& client) { json.string(tracedUtf8(client.address)); });
 }
 
 void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
@@ -106,10 +96,7 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
     json.field("severity", traceSeverityName(finding.severity));
     json.field("certainty", traceCertaintyName(finding.certainty));
     writeTracedCount(json, "db", finding.database);
-    json.beginArray("keys");
-    for (const QByteArray& key : finding.keys)
-        json.string(tracedUtf8(key));
-    json.endArray();
+    json.array("keys", finding.keys, [&](const QByteArray& key) { json.string(tracedUtf8(key)); });
     writeTracedCount(json, "key_count", finding.keyTotal());
     writeTracedAddresses(json, "clients", finding.clients);
     json.field("more_clients", finding.hasMoreClients);
@@ -119,17 +106,13 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
     writeTracedBound(json, "count_bound", finding.isKeyCountExact);
     json.field("evidence", finding.evidence);
     json.field("fix", finding.fix);
-    json.beginArray("cycle");
-    for (const DeadlockStep& step : finding.cycle) {
-        json.beginObject();
+    json.objects("cycle", finding.cycle, [&](const DeadlockStep& step) {
         writeTracedClient(json, step.client);
         json.bytes("holds", step.holds);
         json.bytes("waits_for", step.waitsFor);
         writeTracedCount(json, "holds_db", step.holdsDatabase < 0 ? finding.database : step.holdsDatabase);
         writeTracedCount(json, "waits_for_db", step.waitsForDatabase < 0 ? finding.database : step.waitsForDatabase);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.endObject();
 }
 
@@ -141,20 +124,9 @@ void writeFurtherProblem(JsonWriter& json, const Problem& problem)
     json.field("severity", traceSeverityName(problem.severity));
     json.field("certainty", traceCertaintyName(problem.certainty));
     writeTracedCount(json, "db", problem.database);
-    json.beginArray("keys");
-    for (const QByteArray& key : problem.keys)
-        json.string(tracedUtf8(key));
-    json.endArray();
+    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(tracedUtf8(key)); });
     json.field("summary", problemSummary(problem));
     json.endObject();
-}
-
-void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& texts)
-{
-    json.beginArray(name);
-    for (const QString& text : texts)
-        json.string(text);
-    json.endArray();
 }
 
 } // namespace
@@ -190,28 +162,19 @@ QByteArray traceToJson(const TraceReport& report, const ProblemReport& further)
     json.fieldOrNull("stop_detail", report.stopDetail);
     writeTracedTime(json, "started_at", report.startedMs);
     writeTracedCount(json, "duration_ms", report.durationMs);
-    writeTracedTexts(json, "nodes", report.nodes);
+    json.array("nodes", report.nodes);
     writeTracedCount(json, "commands", report.commands);
     writeTracedCount(json, "bytes", report.bytes);
     writeTracedCount(json, "skipped_lines", report.skippedLines);
     writeTracedCount(json, "omitted_locks", report.omittedLocks);
     writeTracedCount(json, "omitted_findings", report.omittedFindings);
     writeTracedCount(json, "audit_id", report.auditId > 0 ? report.auditId : -1);
-    json.beginArray("locks");
-    for (const TracedLock& lock : report.locks)
-        writeTracedLock(json, lock);
-    json.endArray();
-    json.beginArray("findings");
-    for (const TraceFinding& finding : report.findings)
-        writeTraceFinding(json, finding);
-    json.endArray();
-    json.beginArray("further_problems");
-    for (const Problem& problem : further.problems)
-        writeFurtherProblem(json, problem);
-    json.endArray();
+    json.array("locks", report.locks, writeTracedLock);
+    json.array("findings", report.findings, writeTraceFinding);
+    json.array("further_problems", further.problems, writeFurtherProblem);
     writeContention(json, explainedContention(report, further));
-    writeTracedTexts(json, "notes", report.notes);
-    writeTracedTexts(json, "warnings", report.warnings);
+    json.array("notes", report.notes);
+    json.array("warnings", report.warnings);
     json.endObject();
     return json.take();
 }

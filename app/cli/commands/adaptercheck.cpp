@@ -31,15 +31,11 @@ QByteArray adapterCheckJson(const AdapterCheckReport& report)
     json.beginObject();
     json.field("passed", adapterCheckStatus(report) == 0);
     json.fieldOrNull("adapter_name", report.name);
-    json.beginArray("steps");
-    for (const AdapterCheckStep& step : report.steps) {
-        json.beginObject();
+    json.objects("steps", report.steps, [&](const AdapterCheckStep& step) {
         json.field("step", adapterStepName(step.kind));
         json.field("outcome", adapterOutcomeName(step.outcome));
         json.field("message", step.text);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.endObject();
     return json.take() + '\n';
 }

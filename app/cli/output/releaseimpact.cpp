@@ -31,26 +31,14 @@ QLatin1StringView aliveName(HolderEvidence::Verdict verdict)
     return QLatin1StringView("unasked");
 }
 
-void writeStrings(JsonWriter& json, const char* name, const QStringList& texts)
-{
-    json.beginArray(name);
-    for (const QString& text : texts)
-        json.string(text);
-    json.endArray();
-}
-
 void writeClients(JsonWriter& json, const HolderEvidence& evidence)
 {
-    json.beginArray("clients");
-    for (const ClientSeen& client : evidence.clients) {
-        json.beginObject();
+    json.objects("clients", evidence.clients, [&](const ClientSeen& client) {
         json.field("id", client.id);
         json.bytes("address", client.address);
         json.bytes("name", client.name);
         json.field("why", client.why);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 QString holderAndAgeText(const LockCard& card)
@@ -126,14 +114,14 @@ void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceR
     const std::optional<LockAct> gentler = gentlerAct(impact.seen.family);
     json.field("gentler", gentler ? std::optional(lockActName(*gentler)) : std::nullopt);
     if (impact.rightsKnown) {
-        writeStrings(json, "missing_rights", impact.missingRights.value(target.act));
+        json.array("missing_rights", impact.missingRights.value(target.act));
     } else {
         json.field("missing_rights", std::nullopt);
     }
     QStringList others;
     for (const QByteArray& key : impact.otherSlots)
         others.append(displayText(key));
-    writeStrings(json, "other_slots", others);
+    json.array("other_slots", others);
     json.field("command", actCommands({ target }));
     json.endObject();
 }

@@ -91,17 +91,13 @@ void writeForecasts(JsonWriter& json, const LockInspection& found, const ForceRe
 {
     if (found.nodes.isEmpty())
         return;
-    json.beginArray("nodes");
-    for (const NodeForecast& node : forecastNodes(found.nodes, target)) {
-        json.beginObject();
+    json.objects("nodes", forecastNodes(found.nodes, target), [&](const NodeForecast& node) {
         json.field("node", node.look.node);
         writeTokenOrNull(json, node.look.exists && node.look.hasToken, node.look.token);
         json.field("ttl_ms", node.look.ttlMs >= 0 ? std::optional(node.look.ttlMs) : std::nullopt);
         json.field("outcome", plannedName(target.act, node.outcome));
         json.field("error", node.look.error ? std::optional(errorMessage(*node.look.error)) : std::nullopt);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 /// The other selected holders, one on each line, and how many holders are not selected.
@@ -310,10 +306,7 @@ void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index,
     json.fieldOrNull("doubt", review.cautionAt(index, ReleaseCaution::MayBeNoLock));
     json.fieldOrNull("no_way_back", review.cautionAt(index, ReleaseCaution::NoWayBack));
     json.field("new_ttl_ms", needsTtl(target.act) && target.ttlMs >= 0 ? std::optional(target.ttlMs) : std::nullopt);
-    json.beginArray("warnings");
-    for (const QString& warning : review.warningsAt(index))
-        json.string(warning);
-    json.endArray();
+    json.array("warnings", review.warningsAt(index));
     writeCounters(json, review, index);
     writeForecasts(json, found, target);
     if (found.exists && review.at(index).impact)

@@ -71,6 +71,34 @@ public:
         epochMs ? time(*epochMs) : null();
     }
 
+    /// Writes an array of values, with the types of field().
+    template <class Name, class Items> void array(const Name& fieldName, const Items& items)
+    {
+        array(fieldName, items, [this](const auto& item) { typed(item); });
+    }
+    /// Writes an array. `write(item)` or `write(writer, item)` writes the elements for one item.
+    template <class Name, class Items, class Write> void array(const Name& fieldName, const Items& items, Write write)
+    {
+        beginArray(fieldName);
+        for (const auto& item : items) {
+            if constexpr (std::is_invocable_v<Write, JsonWriter&, decltype(item)>)
+                write(*this, item);
+            else
+                write(item);
+        }
+        endArray();
+    }
+    /// Writes an array with one object for each item. `writeFields(item)` writes the fields of that object.
+    template <class Name, class Items, class Write>
+    void objects(const Name& fieldName, const Items& items, Write writeFields)
+    {
+        array(fieldName, items, [&](const auto& item) {
+            beginObject();
+            writeFields(item);
+            endObject();
+        });
+    }
+
     /// A name of our own, plain ASCII.
     void name(QByteArrayView name);
     template <size_t size> void name(const char (&literal)[size])

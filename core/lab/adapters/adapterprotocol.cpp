@@ -100,10 +100,7 @@ QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup)
     json.field("protocol", adapterProtocolVersion);
     json.field("client", setup.client);
     json.field("prefix", QByteArrayView(setup.prefix));
-    json.beginArray("servers");
-    for (const ConnectionSpec& server : setup.servers)
-        writeAdapterServer(json, server);
-    json.endArray();
+    json.array("servers", setup.servers, writeAdapterServer);
     json.endObject();
     return json.take() + '\n';
 }

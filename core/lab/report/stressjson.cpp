@@ -101,25 +101,18 @@ void ReportWriter::violations()
 {
     m_writer.field("verdict", stressVerdictName(m_report.verdict()));
     count("violation_count", m_report.violationCount());
-    m_writer.beginArray("violations");
-    for (const Violation& one : m_report.violations)
-        violation(one);
-    m_writer.endArray();
+    m_writer.array("violations", m_report.violations, [&](const Violation& one) { violation(one); });
 }
 
 void ReportWriter::adapter()
 {
     m_writer.fieldOrNull("adapter_name", m_report.adapterName);
     count("late_grants", m_report.oracle.lateGrants);
-    m_writer.beginArray("habits");
-    for (const LockHabit& habit : m_report.habits) {
-        m_writer.beginObject();
+    m_writer.objects("habits", m_report.habits, [&](const LockHabit& habit) {
         text("kind", QString::fromLatin1(habit.kind));
         text("evidence", habit.evidence);
         text("fix", habit.fix);
-        m_writer.endObject();
-    }
-    m_writer.endArray();
+    });
 }
 
 void ReportWriter::like()
@@ -145,11 +138,7 @@ void ReportWriter::like()
     const StressReport* const proposed = plan.comparedTtl ? m_report.like->compared.get() : &m_report;
     m_writer.fieldOrNull(
         "proposed_verdict", plan.proposedTtl && proposed ? QString(stressVerdictName(proposed->verdict())) : QString());
-    m_writer.beginArray("summary");
-    const QStringList lines = likeResultLines(m_report);
-    for (const QString& line : lines)
-        m_writer.string(line);
-    m_writer.endArray();
+    m_writer.array("summary", likeResultLines(m_report));
     m_writer.endObject();
 }
 
@@ -218,40 +207,29 @@ void ReportWriter::linearizability()
     m_writer.field("check_ms", double(verdict.microseconds) / 1000.0);
     if (verdict.kind == LinearizabilityVerdict::Kind::Violated) {
         m_writer.bytes("key", verdict.key);
-        m_writer.beginArray("counter_example");
-        for (const QString& line : verdict.counterExample)
-            m_writer.string(line);
-        m_writer.endArray();
+        m_writer.array("counter_example", verdict.counterExample);
     }
     m_writer.endObject();
 }
 
 void ReportWriter::faults()
 {
-    m_writer.beginArray("faults");
-    for (const FaultMark& fault : m_report.faults) {
-        m_writer.beginObject();
+    m_writer.objects("faults", m_report.faults, [&](const FaultMark& fault) {
         m_writer.field("fault", QByteArrayView(fault.text));
         time("from_ms", fault.from);
         time("until_ms", fault.until);
         time("recovered_ms", fault.recovered);
         m_writer.field("client", fault.client < 0 ? std::nullopt : std::optional<qint64>(fault.client));
         m_writer.field("node", fault.node < 0 ? std::nullopt : std::optional<qint64>(fault.node));
-        m_writer.endObject();
-    }
-    m_writer.endArray();
+    });
 }
 
 void ReportWriter::servers()
 {
-    m_writer.beginArray("servers");
-    for (const QMap<QString, QString>& server : m_report.servers) {
-        m_writer.beginObject();
+    m_writer.objects("servers", m_report.servers, [&](const QMap<QString, QString>& server) {
         for (auto it = server.begin(); it != server.end(); ++it)
             text(it.key().toLatin1().constData(), it.value());
-        m_writer.endObject();
-    }
-    m_writer.endArray();
+    });
     m_writer.beginObject("versions");
     text("lockscope", productVersion());
     text("qt", QString::fromLatin1(qVersion()));
@@ -263,9 +241,7 @@ void ReportWriter::servers()
 
 void ReportWriter::samples()
 {
-    m_writer.beginArray("samples");
-    for (const StressSample& sample : m_report.samples) {
-        m_writer.beginObject();
+    m_writer.objects("samples", m_report.samples, [&](const StressSample& sample) {
         time("at_ms", sample.at);
         count("sections", sample.sections);
         count("refused", sample.refused);
@@ -276,26 +252,20 @@ void ReportWriter::samples()
         m_writer.field("acquire_p99_ms", double(sample.acquireP99) / 1000.0);
         count("waiting", quint64(std::max(sample.waiting, 0)));
         count("violations", sample.violations);
-        m_writer.endObject();
-    }
-    m_writer.endArray();
+    });
 }
 
 void ReportWriter::lanes()
 {
     static constexpr QLatin1StringView kinds[] = { QLatin1StringView("waiting"), QLatin1StringView("holding"),
         QLatin1StringView("paused"), QLatin1StringView("crashed") };
-    m_writer.beginArray("lanes");
-    for (const LaneSpan& span : m_report.lanes) {
-        m_writer.beginObject();
+    m_writer.objects("lanes", m_report.lanes, [&](const LaneSpan& span) {
         m_writer.field("client", span.client);
         m_writer.field("key", span.key);
         m_writer.field("state", kinds[size_t(span.kind)]);
         time("from_ms", span.from);
         time("until_ms", span.until);
-        m_writer.endObject();
-    }
-    m_writer.endArray();
+    });
 }
 
 QByteArray ReportWriter::write(bool withHistory)
@@ -312,18 +282,12 @@ QByteArray ReportWriter::write(bool withHistory)
     if (m_report.like)
         like();
     faults();
-    m_writer.beginArray("faults_not_injected");
-    for (const QString& fault : m_report.faultsNotInjected)
-        m_writer.string(fault);
-    m_writer.endArray();
+    m_writer.array("faults_not_injected", m_report.faultsNotInjected);
     m_writer.field("keys_left", m_report.keysLeft < 0 ? std::nullopt : std::optional(m_report.keysLeft));
     m_writer.field("interrupted", m_report.interrupted);
     time("elapsed_ms", m_report.elapsed);
     m_writer.timeField("started_at", m_report.startedAt.toMSecsSinceEpoch());
-    m_writer.beginArray("notes");
-    for (const QString& note : m_report.notes)
-        m_writer.string(note);
-    m_writer.endArray();
+    m_writer.array("notes", m_report.notes);
     servers();
     writeStressConfig(m_writer, m_report.config);
     if (withHistory) {
@@ -360,9 +324,7 @@ void writeCheckStep(JsonWriter& writer, const CheckStep& step)
 
 void writeLockChecks(JsonWriter& writer, const QList<LockCheck>& checks)
 {
-    writer.beginArray("checks");
-    for (const LockCheck& check : checks) {
-        writer.beginObject();
+    writer.objects("checks", checks, [&](const LockCheck& check) {
         writer.field("name", QByteArrayView(check.name));
         if (!check.key.isEmpty())
             writer.bytes("key", check.key);
@@ -370,13 +332,8 @@ void writeLockChecks(JsonWriter& writer, const QList<LockCheck>& checks)
         writer.field("result", checkResultName(check.result));
         writer.fieldOrNull("cause", check.cause);
         writer.fieldOrNull("fix", check.fix);
-        writer.beginArray("steps");
-        for (const CheckStep& step : check.steps)
-            writeCheckStep(writer, step);
-        writer.endArray();
-        writer.endObject();
-    }
-    writer.endArray();
+        writer.array("steps", check.steps, writeCheckStep);
+    });
 }
 
 void writeStressConfig(JsonWriter& writer, const StressConfig& config)
@@ -385,10 +342,8 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
     writer.beginObject("config");
     writer.field("strategy", QByteArrayView(config.strategy));
     if (config.usesAdapter()) {
-        writer.beginArray("adapter");
-        for (const QString& word : config.adapter)
-            writer.string(displayText(word.toUtf8()));
-        writer.endArray();
+        writer.array(
+            "adapter", config.adapter, [&](const QString& word) { writer.string(displayText(word.toUtf8())); });
     }
     count("clients", quint64(config.clients));
     count("keys", quint64(config.keys));
@@ -413,14 +368,8 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
     count("timeout_ms", quint64(config.timeout.count()));
     count("readers", quint64(config.readers));
     count("permits", quint64(config.permits));
-    writer.beginArray("faults");
-    for (const FaultSpec& fault : config.faults)
-        writer.string(QByteArrayView(fault.text()));
-    writer.endArray();
-    writer.beginArray("servers");
-    for (const ConnectionSpec& server : config.servers)
-        writer.string(server.redactedUri());
-    writer.endArray();
+    writer.array("faults", config.faults, [&](const FaultSpec& fault) { writer.string(QByteArrayView(fault.text())); });
+    writer.array("servers", config.servers, [&](const ConnectionSpec& server) { writer.string(server.redactedUri()); });
     writer.endObject();
     writer.field("seed", QString::number(config.seed)); // 64 bits: more than a JSON number keeps
 }
@@ -455,22 +404,16 @@ QByteArray programReportToJson(const ProgramReport& report)
     }
     writer.endArray();
 
-    writer.beginArray("untested_groups");
-    for (const QByteArray& group : report.untestedGroups)
-        writer.string(displayText(group));
-    writer.endArray();
+    writer.array(
+        "untested_groups", report.untestedGroups, [&](const QByteArray& group) { writer.string(displayText(group)); });
 
-    writer.beginArray("locks");
-    for (const ProgramLock& lock : report.locks) {
-        writer.beginObject();
+    writer.objects("locks", report.locks, [&](const ProgramLock& lock) {
         writer.bytes("key", lock.key);
         writer.field("db", lock.database);
         writer.field("reason", lock.reason);
         writer.field("ttl_ms", count(lock.ttl));
         writer.field("held_ms", count(lock.held));
-        writer.endObject();
-    }
-    writer.endArray();
+    });
 
     writeLockChecks(writer, report.checks);
     writer.endObject();

@@ -58,15 +58,11 @@ void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
     json.fieldOrNull("explanation", group.explanation);
     json.fieldOrNull("fix", group.nextStep);
 
-    json.beginArray("hosts");
-    for (const ContentionClient& host : group.hosts) {
-        json.beginObject();
+    json.objects("hosts", group.hosts, [&](const ContentionClient& host) {
         json.field("host", contentionJsonText(host.who.ip()));
         json.fieldOrNull("name", host.who.host.isEmpty() ? contentionJsonText(host.who.name) : host.who.host);
         writeContentionFigures(json, host.figures);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.field("more_hosts", group.hasMoreHosts);
     json.endObject();
 }
@@ -130,10 +126,7 @@ ContentionTable contentionTableOf(const ContentionGroup& group, const Contention
 
 void writeContention(JsonWriter& json, const Contention& contention)
 {
-    json.beginArray("contention");
-    for (const ContentionGroup& group : contention.groups)
-        writeContentionGroup(json, group);
-    json.endArray();
+    json.array("contention", contention.groups, writeContentionGroup);
     json.field("omitted_contention", contention.omittedGroups);
 }
 

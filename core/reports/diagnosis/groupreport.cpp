@@ -94,9 +94,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
     if (const auto other = std::ranges::find_if(groups, isOtherGroup);
         other - groups.begin() >= listed.size() && other != groups.end())
         listed.last() = *other;
-    json.beginArray("groups");
-    for (const Listed& group : std::as_const(listed)) {
-        json.beginObject();
+    json.objects("groups", listed, [&](const Listed& group) {
         json.field("pattern", isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
         write("db", group.database);
         json.field("related", group.isRelated);
@@ -104,10 +102,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
         json.fieldOrNull("name", group.result == GroupResult::Unverified ? group.lead.name : QString());
-        json.beginArray("keys");
-        for (const QByteArray& key : group.keys)
-            json.string(groupJsonText(key));
-        json.endArray();
+        json.array("keys", group.keys, [&](const QByteArray& key) { json.string(groupJsonText(key)); });
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
         json.field("semaphore", group.isSemaphore);
@@ -130,9 +125,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         write("wait_total_ms", group.waitTotalMs);
         write("wait_max_ms", group.waitMaxMs);
         writeHoldSteps(json, findFactSheet(sheets, group.database, group.keys.value(0)), shownHoldOf(group));
-        json.endObject();
-    }
-    json.endArray();
+    });
     write("group_count", groups.size());
 }
 

@@ -48,17 +48,13 @@ QStringList matchLines(const QList<LockMatch>& matches, const QList<qint32>& dat
 
 void writeMatches(JsonWriter& json, const QList<LockMatch>& matches)
 {
-    json.beginArray("matches");
-    for (const LockMatch& match : matches) {
-        json.beginObject();
+    json.objects("matches", matches, [&](const LockMatch& match) {
         json.bytes("key", match.key);
         json.field("db", match.database);
         json.field("held", match.isHeld);
         json.timeField("last_held_at", match.lastHeldMs > 0 ? std::optional(match.lastHeldMs) : std::nullopt);
         json.fieldOrNull("stored_name", match.storedName);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace lockscope

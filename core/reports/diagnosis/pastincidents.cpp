@@ -121,16 +121,11 @@ void writePastHolder(JsonWriter& json, const IncidentHold& hold)
 
 void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
 {
-    json.beginArray("keys");
-    for (const QByteArray& key : incident.keys)
-        json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key));
-    json.endArray();
+    json.array("keys", incident.keys,
+        [&](const QByteArray& key) { json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key)); });
     json.field("key_count", incident.keyCount);
     json.field("db", incident.database);
-    json.beginArray("locks");
-    for (const QList<IncidentHold> named = incident.holds.mid(0, RecordedIncident::mostNamed);
-         const IncidentHold& hold : named) {
-        json.beginObject();
+    json.objects("locks", incident.holds.mid(0, RecordedIncident::mostNamed), [&](const IncidentHold& hold) {
         json.bytes("key", hold.key);
         json.fieldOrNull("family", hold.family);
         json.fieldOrNull("token_fingerprint", hold.fingerprint);
@@ -141,9 +136,7 @@ void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
         json.fieldOrNull("ended", holdEndName(isUnfollowed ? HoldEnd::Unknown : hold.ending));
         json.timeField("ended_at", hold.endedMs == 0 ? std::nullopt : std::optional(hold.endedMs));
         json.fieldOrNull("forced_by", hold.forcedBy);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace
@@ -222,9 +215,7 @@ QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& inc
 
 void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions)
 {
-    json.beginArray("actions");
-    for (const AuditEntry& entry : actions) {
-        json.beginObject();
+    json.objects("actions", actions, [&](const AuditEntry& entry) {
         json.field("audit_id", entry.isAnnounced ? std::nullopt : std::optional(entry.id));
         if (entry.isAnnounced)
             json.field("announced", true);
@@ -236,9 +227,7 @@ void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions)
         json.fieldOrNull("outcome", entry.outcome);
         json.fieldOrNull("user", entry.osUser);
         json.fieldOrNull("reason", entry.reason);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 void writeProblemState(JsonWriter& json, ProblemState state, Resolution resolution)
@@ -249,16 +238,12 @@ void writeProblemState(JsonWriter& json, ProblemState state, Resolution resoluti
 
 void writeNextSteps(JsonWriter& json, const QList<NextStep>& steps)
 {
-    json.beginArray("next");
-    for (const NextStep& step : steps) {
-        json.beginObject();
+    json.objects("next", steps, [&](const NextStep& step) {
         json.fieldOrNull("text", step.text);
         json.fieldOrNull("command", step.command);
         json.fieldOrNull("warning", step.warning);
         json.fieldOrNull("declaration", step.declaration);
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 namespace {
@@ -287,13 +272,8 @@ void writePastIncidentFields(
         incident.waiters < 0 ? QLatin1StringView()
                              : heldBoundName(incident.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast));
     writePastCount(json, "waiting", incident.waiting);
-    json.beginArray("waiter_clients");
-    for (const TracedClient& client : incident.waiterClients) {
-        json.beginObject();
-        writeTracedClient(json, client);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects(
+        "waiter_clients", incident.waiterClients, [&](const TracedClient& client) { writeTracedClient(json, client); });
     writePastCount(json, "blocked_ms", incident.wasContended ? incident.heldMs : -1);
     json.timeField("started_at", incident.startedMs);
     json.timeField("last_seen_at", incident.lastSeenMs);
@@ -301,10 +281,7 @@ void writePastIncidentFields(
     json.fieldOrNull("ending", incident.endedMs == 0 ? QLatin1StringView() : holdEndName(incident.ending));
     writeProblemState(json, state, incident.resolution);
     writeIncidentActions(json, incident.actions);
-    json.beginArray("alerts");
-    for (const QString& rule : incident.alerts)
-        json.string(rule);
-    json.endArray();
+    json.array("alerts", incident.alerts);
     json.field("alert_only", incident.isAlertOnly);
     writeStory(json, incident.story);
     writeNextSteps(json, steps);

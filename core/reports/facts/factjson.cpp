@@ -24,13 +24,7 @@ void writeFactList(JsonWriter& json, const char* name, const QList<Item>& items,
     if (items.isEmpty())
         return json.field(name, std::nullopt);
 
-    json.beginArray(name);
-    for (const Item& item : items) {
-        json.beginObject();
-        writeFields(item);
-        json.endObject();
-    }
-    json.endArray();
+    json.objects(name, items, writeFields);
 }
 
 void writeStoredFacts(JsonWriter& json, const StoredFacts& stored)

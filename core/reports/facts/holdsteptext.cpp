@@ -295,9 +295,7 @@ void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
     if (excerpt->renewal != HoldRenewal::Unremarkable)
         json.field("hold_renewal", QLatin1StringView(holdRenewalNames[size_t(excerpt->renewal)]));
 
-    json.beginArray("hold_steps");
-    for (const HoldStep& step : excerpt->steps) {
-        json.beginObject();
+    json.objects("hold_steps", excerpt->steps, [&](const HoldStep& step) {
         json.field("at_ms", step.atMs);
         json.field("until_ms", step.untilMs);
         json.fieldOrNull("client", step.client.address.isEmpty() ? QString() : clientNameText(step.client));
@@ -314,9 +312,7 @@ void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
             json.field("waiting_acquirers",
                 excerpt->possibleAcquirers ? std::optional(excerpt->askingAcquirers) : std::nullopt);
         }
-        json.endObject();
-    }
-    json.endArray();
+    });
 }
 
 } // namespace lockscope

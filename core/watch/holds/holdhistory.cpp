@@ -251,10 +251,7 @@ QByteArray HoldHistory::toJson() const
     }
     json.endArray();
 
-    json.beginArray("lock_keys");
-    for (const QStringList digests = m_lockKeys.stored(); const QString& digest : digests)
-        json.string(digest);
-    json.endArray();
+    json.array("lock_keys", m_lockKeys.stored());
     json.endObject();
     return json.take();
 }
