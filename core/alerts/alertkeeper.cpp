@@ -5,6 +5,7 @@
 #include "alerts/alertmemory.h"
 #include "alerts/alerttext.h"
 #include "alerts/recorderalerts.h"
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "base/files/damagedfile.h"
@@ -49,11 +50,9 @@ AlertKeeper::AlertKeeper(const Options& options, const Clock& clock)
     , m_rulesFollower(options.rulesFile)
     , m_silencesFollower(options.files.silences)
 {
-    m_look.setSingleShot(true);
     m_look.setTimerType(Qt::PreciseTimer);
-    m_save.setSingleShot(true);
-    connect(&m_look, &QTimer::timeout, this, &AlertKeeper::lookIfDue);
-    connect(&m_save, &QTimer::timeout, this, &AlertKeeper::save);
+    setUpSingleShot(m_look, this, &AlertKeeper::lookIfDue);
+    setUpSingleShot(m_save, this, &AlertKeeper::save);
     connect(&m_hooks, &HookRunner::finished, this, &AlertKeeper::noteRun);
     connect(&m_rulesFollower, &FileFollower::changed, this, [this] {
         const Result<bool> isNew = readRules();

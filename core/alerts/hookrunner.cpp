@@ -4,6 +4,7 @@
 #include "alerts/alerttext.h"
 #include "alerts/hookcommand.h"
 #include "alerts/noticejson.h"
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/platform/childenvironment.h"
 #include "base/text/bytetext.h"
@@ -64,8 +65,7 @@ void inheritFrom(const HookTask& undelivered, HookTask& newer)
 HookRunner::HookRunner(QObject* parent)
     : QObject(parent)
 {
-    m_retry.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, &HookRunner::startMore);
+    setUpSingleShot(m_retry, this, &HookRunner::startMore);
 }
 
 HookRunner::~HookRunner() = default;
@@ -220,8 +220,7 @@ void HookRunner::start(const HookTask& task)
                 end(running);
         },
         Qt::QueuedConnection);
-    running.limit.setSingleShot(true);
-    connect(&running.limit, &QTimer::timeout, this, [&running] {
+    setUpSingleShot(running.limit, this, [&running] {
         running.isOverdue = true;
         running.process->killAll();
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/democlient.h"
 
+#include "base/async/singleshot.h"
 #include "base/randomtoken.h"
 #include "families/model/lockscripts.h"
 
@@ -53,8 +54,7 @@ DemoClient::DemoClient(QList<Connection*> servers, DemoRole role, QObject* paren
     , m_servers(std::move(servers))
     , m_role(std::move(role))
 {
-    m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_next, this, [this] {
         if (m_state == State::Holding)
             leave();
         else

@@ -2,6 +2,7 @@
 #include "deployment/engineworker.h"
 
 #include "assessment/holdfacts.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -75,13 +76,11 @@ EngineWorker::EngineWorker(DeploymentOptions options, std::shared_ptr<CommandGat
     , m_mailbox(mailbox)
     , m_gate(std::move(gate))
 {
-    for (QTimer* timer : { &m_deltaPace, &m_linkPatience, &m_drainLimit, &m_trimRest })
-        timer->setSingleShot(true);
-    connect(&m_deltaPace, &QTimer::timeout, this, &EngineWorker::publishDelta);
-    connect(&m_linkPatience, &QTimer::timeout, this,
+    setUpSingleShot(m_deltaPace, this, &EngineWorker::publishDelta);
+    setUpSingleShot(m_linkPatience, this,
         [this] { failSnapshots(m_watch->status().error.value_or(makeError(ErrorKind::Timeout))); });
-    connect(&m_drainLimit, &QTimer::timeout, this, &EngineWorker::drained);
-    connect(&m_trimRest, &QTimer::timeout, this, [] { runInPool([] { trimHeap(); }); });
+    setUpSingleShot(m_drainLimit, this, &EngineWorker::drained);
+    setUpSingleShot(m_trimRest, this, [] { runInPool([] { trimHeap(); }); });
 }
 
 EngineWorker::~EngineWorker() = default;

@@ -2,6 +2,7 @@
 #include "deployment/evidencekeeper.h"
 
 #include "assessment/thresholds.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -54,12 +55,10 @@ EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file, const Cl
     , m_ledger(clock)
 {
     m_review.setInterval(1s);
-    m_save.setSingleShot(true);
-    m_save.setInterval(evidenceSaveDelay);
     connect(&m_review, &QTimer::timeout, this, [this] {
         m_reviewSteps.start([this] { return m_ledger.review(finder(), locksPerReviewStep); }, [this] { onChanged(); });
     });
-    connect(&m_save, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_save, evidenceSaveDelay, this, [this] {
         m_savedChanges = m_ledger.changes();
         runInPool([file = m_file, entries = m_ledger.entries()] { file->save(entries); });
     });

@@ -4,6 +4,7 @@
 #include "assessment/holdidentity.h"
 #include "audit/auditplace.h"
 #include "audit/forcedrelease.h"
+#include "base/async/singleshot.h"
 #include "base/platform/filesystem.h"
 #include "base/text/bytetext.h"
 
@@ -38,8 +39,7 @@ ForcedEndings::ForcedEndings(const QString& auditFile)
     : m_book(auditFile)
     , m_stamp(fileStamp())
 {
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, &ForcedEndings::ready);
+    setUpSingleShot(m_patience, this, &ForcedEndings::ready);
 }
 
 QByteArray ForcedEndings::fileStamp() const { return fileChangeStamp(m_book.file()); }

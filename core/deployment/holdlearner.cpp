@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/holdlearner.h"
 
+#include "base/async/singleshot.h"
+
 namespace lockscope {
 
 HoldLearner::HoldLearner(
@@ -10,9 +12,7 @@ HoldLearner::HoldLearner(
     , m_forced(auditFile)
 {
     constexpr Milliseconds batchTime { 100 };
-    m_batch.setSingleShot(true);
-    m_batch.setInterval(batchTime);
-    connect(&m_batch, &QTimer::timeout, this, &HoldLearner::check);
+    setUpSingleShot(m_batch, batchTime, this, &HoldLearner::check);
     m_history->setScreen([this](FinishedHold hold) {
         m_waiting.push_back(std::move(hold));
         if (!m_batch.isActive())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/lockrelease.h"
 
+#include "base/async/singleshot.h"
 #include "deployment/pacedrelease.h"
 
 #include <QElapsedTimer>
@@ -68,9 +69,7 @@ LockRelease::LockRelease(Deployment& deployment, ReleaseReview review, const Opt
     connect(&m_turn, &QTimer::timeout, this, &LockRelease::lookInTurn);
     if (options.isWatched)
         m_turn.start(turn);
-    m_progress.setSingleShot(true);
-    m_progress.setInterval(shortestProgressPause);
-    connect(&m_progress, &QTimer::timeout, this, &LockRelease::emitProgress);
+    setUpSingleShot(m_progress, shortestProgressPause, this, &LockRelease::emitProgress);
     if (isLargeBulk())
         chooseSamples();
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/pacedrelease.h"
 
+#include "base/async/singleshot.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -19,8 +21,7 @@ PacedRelease::PacedRelease(Deployment& deployment, ForceReleaseRequest request, 
     , m_request(std::move(request))
     , m_perSecond(perSecond)
 {
-    m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &PacedRelease::sendPart);
+    setUpSingleShot(m_pause, this, &PacedRelease::sendPart);
 }
 
 void PacedRelease::start()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/traceflow.h"
 
+#include "base/async/singleshot.h"
 #include "locks/evidence/contention.h"
 
 namespace lockscope {
@@ -54,9 +55,7 @@ void applyHostNames(TraceReport& report, const HostNames& names)
 TraceFlow::TraceFlow(QObject* parent)
     : QObject(parent)
 {
-    m_remeasure.setSingleShot(true);
-    m_remeasure.setInterval(traceRemeasureInterval);
-    connect(&m_remeasure, &QTimer::timeout, this, &TraceFlow::measure);
+    setUpSingleShot(m_remeasure, traceRemeasureInterval, this, &TraceFlow::measure);
 }
 
 TraceFlow::~TraceFlow()

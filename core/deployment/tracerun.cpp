@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/tracerun.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -49,11 +50,9 @@ TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
             m_nodes.push_back(
                 { i, std::make_unique<NodeTracer>(map.masters[i].spec, m_setting.gate, m_setting.timeout) });
     }
-    m_deadline.setSingleShot(true);
     m_deadline.setTimerType(Qt::PreciseTimer);
-    m_progress.setSingleShot(true);
-    connect(&m_progress, &QTimer::timeout, this, &TraceRun::publishProgress);
-    connect(&m_deadline, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_progress, this, &TraceRun::publishProgress);
+    setUpSingleShot(m_deadline, this, [this] {
         if (m_phase != Phase::Monitoring)
             finish();
         else if (m_startedNodes == m_nodes.size())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/watchsession.h"
 
+#include "base/async/singleshot.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/alertduty.h"
@@ -72,9 +73,7 @@ WatchSession::WatchSession(Deployment& deployment, Options options)
     : m_deployment(&deployment)
     , m_options(std::move(options))
 {
-    m_pull.setSingleShot(true);
-    m_pull.setInterval(m_options.pullInterval);
-    connect(&m_pull, &QTimer::timeout, this, &WatchSession::pull);
+    setUpSingleShot(m_pull, m_options.pullInterval, this, &WatchSession::pull);
     connect(&deployment, &Deployment::deltaReady, this, [this] {
         if (!m_pull.isActive())
             m_pull.start();

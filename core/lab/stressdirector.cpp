@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressdirector.h"
+#include "base/async/singleshot.h"
 #include "lab/model/labtime.h"
 
 #include "base/randomtoken.h"
@@ -48,9 +49,8 @@ StressDirector::StressDirector(StressConfig config, RunProgress& box)
     m_plan.config = std::move(config);
     m_pace.setTimerType(Qt::PreciseTimer);
     m_end.setTimerType(Qt::PreciseTimer);
-    m_end.setSingleShot(true);
     connect(&m_pace, &QTimer::timeout, this, &StressDirector::sample);
-    connect(&m_end, &QTimer::timeout, this, &StressDirector::endOrExtendLoad);
+    setUpSingleShot(m_end, this, &StressDirector::endOrExtendLoad);
 }
 
 StressDirector::~StressDirector()

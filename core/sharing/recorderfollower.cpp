@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "sharing/recorderfollower.h"
 
+#include "base/async/singleshot.h"
 #include "base/errortext.h"
 #include "deployment/deployment.h"
 #include "memory/recall.h"
@@ -41,10 +42,8 @@ RecorderFollower::RecorderFollower(Deployment& deployment, Options options)
     : m_deployment(&deployment)
     , m_options(std::move(options))
 {
-    m_retry.setSingleShot(true);
-    m_update.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, &RecorderFollower::start);
-    connect(&m_update, &QTimer::timeout, this, &RecorderFollower::update);
+    setUpSingleShot(m_retry, this, &RecorderFollower::start);
+    setUpSingleShot(m_update, this, &RecorderFollower::update);
     m_retry.start(0);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "sharing/recorderlink.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "sharing/relaytunnel.h"
@@ -21,9 +22,7 @@ constexpr qsizetype leastShareProgressBytes = 16 * 1024;
 
 RecorderLink::RecorderLink(const RecorderAddress& address, Milliseconds timeout)
 {
-    m_timeout.setSingleShot(true);
-    m_timeout.setInterval(timeout);
-    connect(&m_timeout, &QTimer::timeout, this, [this, timeout] {
+    setUpSingleShot(m_timeout, timeout, this, [this, timeout] {
         const QString text = m_reader.isGreeted() && m_receivedBytes > 0
             ? SharingText::tr("the reply is too slow: less than 16 KiB arrived within %1")
             : SharingText::tr("no reply within %1");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holderwatch.h"
 
+#include "base/async/singleshot.h"
 #include "redis/serverfacts.h"
 #include "watch/state/lockannotations.h"
 
@@ -41,8 +42,7 @@ HolderWatch::HolderWatch(
     , m_tracker(tracker)
     , m_budget(budget)
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &HolderWatch::ask);
+    setUpSingleShot(m_timer, this, &HolderWatch::ask);
 }
 
 void HolderWatch::start()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/jobqueuewatch.h"
 
+#include "base/async/singleshot.h"
 #include "redis/link/connection.h"
 
 #include <QPointer>
@@ -43,9 +44,8 @@ JobQueueWatch::JobQueueWatch(
     , m_isEager(options.probesEagerly)
     , m_sought(options.soughtName)
 {
-    m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, &JobQueueWatch::beginRound);
+    setUpSingleShot(m_timer, this, &JobQueueWatch::beginRound);
 }
 
 void JobQueueWatch::noteKey(QByteArrayView key)

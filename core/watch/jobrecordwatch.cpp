@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/jobrecordwatch.h"
 
+#include "base/async/singleshot.h"
 #include "families/familyregistry.h"
 #include "families/libraryhabits.h"
 #include "families/model/jobname.h"
@@ -30,8 +31,7 @@ JobRecordWatch::JobRecordWatch(
     , m_budget(budget)
     , m_isEager(isEager)
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &JobRecordWatch::beginRound);
+    setUpSingleShot(m_timer, this, &JobRecordWatch::beginRound);
 }
 
 void JobRecordWatch::start()

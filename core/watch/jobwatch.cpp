@@ -2,6 +2,7 @@
 #include "watch/jobwatch.h"
 
 #include "assessment/thresholds.h"
+#include "base/async/singleshot.h"
 #include "families/libraryhabits.h"
 #include "locks/jobstate.h"
 #include "redis/link/connection.h"
@@ -31,8 +32,7 @@ JobWatch::JobWatch(Connection& connection, const Clock& clock, LockTracker& trac
     , m_tracker(tracker)
     , m_budget(budget)
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &JobWatch::beginRound);
+    setUpSingleShot(m_timer, this, &JobWatch::beginRound);
 }
 
 void JobWatch::start()

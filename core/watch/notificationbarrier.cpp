@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/notificationbarrier.h"
 
+#include "base/async/singleshot.h"
+
 #include <QPointer>
 
 namespace lockscope {
@@ -11,9 +13,7 @@ NotificationBarrier::NotificationBarrier(ChangeFeed& feed, const Clock& clock, L
     , m_tracker(tracker)
 {
     constexpr Milliseconds leastInterval { 20 };
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(leastInterval);
-    connect(&m_pause, &QTimer::timeout, this, &NotificationBarrier::update);
+    setUpSingleShot(m_pause, leastInterval, this, &NotificationBarrier::update);
 }
 
 void NotificationBarrier::update()

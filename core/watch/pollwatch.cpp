@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/pollwatch.h"
 
+#include "base/async/singleshot.h"
 #include "locks/lockage.h"
 #include "redis/serverfacts.h"
 #include "watch/state/lockannotations.h"
@@ -116,9 +117,8 @@ PollWatch::PollWatch(Connection& connection, const Clock& clock, LockTracker& tr
     , m_queue(queue)
     , m_isEager(isEager)
 {
-    m_windowTimer.setSingleShot(true);
     m_windowTimer.setTimerType(Qt::PreciseTimer);
-    connect(&m_windowTimer, &QTimer::timeout, this, &PollWatch::advanceWindow);
+    setUpSingleShot(m_windowTimer, this, &PollWatch::advanceWindow);
 }
 
 void PollWatch::reset()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/waiterwatch.h"
 
+#include "base/async/singleshot.h"
 #include "families/waiterreader.h"
 #include "watch/state/lockannotations.h"
 
@@ -37,10 +38,8 @@ WaiterWatch::WaiterWatch(Connection& connection, LockTracker& tracker, LoadBudge
     , m_tracker(tracker)
     , m_budget(budget)
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &WaiterWatch::ask);
-    m_rotation.setSingleShot(true);
-    connect(&m_rotation, &QTimer::timeout, this, &WaiterWatch::rotate);
+    setUpSingleShot(m_timer, this, &WaiterWatch::ask);
+    setUpSingleShot(m_rotation, this, &WaiterWatch::rotate);
 }
 
 void WaiterWatch::start()

@@ -2,6 +2,7 @@
 #include "alerts/alertrulesdialog.h"
 
 #include "alerts/ruleform.h"
+#include "base/async/singleshot.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
@@ -64,12 +65,8 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch& alerts, QWidget* parent)
     , m_close(new QPushButton(tr("&Close"), this))
 {
     build();
-    m_checkSoon.setSingleShot(true);
-    m_checkSoon.setInterval(rulesCheckDelay);
-    connect(&m_checkSoon, &QTimer::timeout, this, &AlertRulesDialog::check);
-    m_previewAgain.setSingleShot(true);
-    m_previewAgain.setInterval(rulesPreviewInterval);
-    connect(&m_previewAgain, &QTimer::timeout, this, [this] { m_alerts.preview(m_previewed); });
+    setUpSingleShot(m_checkSoon, rulesCheckDelay, this, &AlertRulesDialog::check);
+    setUpSingleShot(m_previewAgain, rulesPreviewInterval, this, [this] { m_alerts.preview(m_previewed); });
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
         m_checkSoon.start();
         m_askedToClose = false;

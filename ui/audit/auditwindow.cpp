@@ -6,6 +6,7 @@
 #include "audit/auditmodel.h"
 #include "audit/batchrestoredialog.h"
 #include "audit/restoredialog.h"
+#include "base/async/singleshot.h"
 #include "base/text/plural.h"
 #include "common/sentacts.h"
 #include "common/session.h"
@@ -209,10 +210,8 @@ void AuditWindow::buildView()
 
 void AuditWindow::wire()
 {
-    m_typing->setSingleShot(true);
-    m_typing->setInterval(searchPause);
     connect(m_text, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
-    connect(m_typing, &QTimer::timeout, this, &AuditWindow::applyFilters);
+    setUpSingleShot(*m_typing, searchPause, this, &AuditWindow::applyFilters);
     for (QComboBox* combo : { m_scope, m_action, m_outcome, m_since })
         connect(combo, &QComboBox::currentIndexChanged, this, &AuditWindow::applyFilters);
     connect(m_model, &AuditModel::loadingChanged, this, &AuditWindow::updateState);

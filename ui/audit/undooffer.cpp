@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/undooffer.h"
 
+#include "base/async/singleshot.h"
 #include "common/sentacts.h"
 #include "common/session.h"
 #include "common/widgets/plaindialog.h"
@@ -23,8 +24,7 @@ UndoOffer::UndoOffer(const Session& session, QWidget* window, QObject* parent)
     connect(&session, &Session::deploymentChanged, this, &UndoOffer::withdraw);
     connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::dropRestored);
     connect(&session.sentActs(), &SentActs::acquiredAgain, this, &UndoOffer::drop);
-    m_check.setSingleShot(true);
-    connect(&m_check, &QTimer::timeout, this, &UndoOffer::checkNext);
+    setUpSingleShot(m_check, this, &UndoOffer::checkNext);
 }
 
 void UndoOffer::drop(qint64 auditId)

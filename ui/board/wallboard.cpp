@@ -2,6 +2,7 @@
 #include "board/wallboard.h"
 
 #include "assessment/problemtext.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "board/boardfigure.h"
@@ -66,8 +67,7 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     auto* lower = addParts(new QHBoxLayout, { { m_held, 1 }, { m_picture, 1 } });
     addParts(paddedLayout<QVBoxLayout>(this, { pageMargin, widePaneMargin, pageMargin, pageMargin }, 24),
         { header, { upper, 1 }, { lower, 1 } });
-    m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &WallBoard::count);
+    setUpSingleShot(m_next, this, &WallBoard::count);
     connect(&session, &Session::statusChanged, this, &WallBoard::showPicture);
     connect(&session.trace(), &SessionTrace::tallyChanged, this, &WallBoard::showProblems);
     connect(&session.trace().problems(), &ProblemWatch::changed, this, &WallBoard::showProblems);

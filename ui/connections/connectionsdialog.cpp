@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionsdialog.h"
 
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
@@ -177,8 +178,7 @@ void ConnectionsDialog::wire()
     connect(this, &QDialog::finished, this, &ConnectionsDialog::forgetRemoved);
     // When we are deleted, the event loop, and with it the way to the secret service, may be gone.
     connect(qApp, &QGuiApplication::lastWindowClosed, this, &ConnectionsDialog::forgetRemoved);
-    m_retry->setSingleShot(true);
-    connect(m_retry, &QTimer::timeout, this, &ConnectionsDialog::writeChanges);
+    setUpSingleShot(*m_retry, this, &ConnectionsDialog::writeChanges);
     connect(m_open, &QPushButton::clicked, this, [this] { openSelected(); });
 }
 

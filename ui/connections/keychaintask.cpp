@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/keychaintask.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "base/platform/desktop/sessionbus.h"
 
@@ -47,8 +48,7 @@ KeychainTask::KeychainTask(const QString& id, const SecretPatience& patience, QO
     m_watch.setInterval(patience.silence);
     connect(&m_watch, &QTimer::timeout, this, &KeychainTask::watch);
     m_watch.start();
-    m_deadline.setSingleShot(true);
-    connect(&m_deadline, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_deadline, this, [this] {
         end(fail(ErrorKind::Timeout, SecretText::tr("the keychain timed out; it may be waiting to be unlocked")));
     });
     m_deadline.start(patience.inAll);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/passwordwait.h"
 
+#include "base/async/singleshot.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QCoreApplication>
@@ -23,9 +24,7 @@ PasswordWait::PasswordWait(MessageStrip* strip, QObject* parent)
     : QObject(parent)
     , m_strip(strip)
 {
-    m_moment.setSingleShot(true);
-    m_moment.setInterval(moment);
-    connect(&m_moment, &QTimer::timeout, this, &PasswordWait::say);
+    setUpSingleShot(m_moment, moment, this, &PasswordWait::say);
 }
 
 void PasswordWait::begin(PasswordSource source)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/wrappingdelegate.h"
 
+#include "base/async/singleshot.h"
+
 #include <QHeaderView>
 #include <QStyle>
 #include <QTimer>
@@ -21,8 +23,7 @@ WrappingDelegate::WrappingDelegate(QTreeView* view)
     , m_view(view)
     , m_layoutSoon(new QTimer(this))
 {
-    m_layoutSoon->setSingleShot(true);
-    connect(m_layoutSoon, &QTimer::timeout, view, &QTreeView::doItemsLayout);
+    setUpSingleShot(*m_layoutSoon, view, &QTreeView::doItemsLayout);
     // Another width may take another number of lines.
     connect(view->header(), &QHeaderView::sectionResized, m_layoutSoon, QOverload<>::of(&QTimer::start));
 }

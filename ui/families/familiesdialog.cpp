@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familiesdialog.h"
 
+#include "base/async/singleshot.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/style/buttonroles.h"
@@ -64,9 +65,7 @@ FamiliesDialog::FamiliesDialog(FamilyFileWatcher& file, const Session& session, 
     , m_close(new QPushButton(tr("&Close"), this))
 {
     build();
-    m_checkSoon.setSingleShot(true);
-    m_checkSoon.setInterval(checkDelay);
-    connect(&m_checkSoon, &QTimer::timeout, this, &FamiliesDialog::check);
+    setUpSingleShot(m_checkSoon, checkDelay, this, &FamiliesDialog::check);
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
         m_checkSoon.start();
         m_askedToClose = false;

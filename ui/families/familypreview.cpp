@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familypreview.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -92,9 +93,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
         m_list->setColumnWidth(column, width);
     auto* top = addParts(new QHBoxLayout, { { m_summary, 1 }, m_progress, m_again });
     addParts(flushLayout<QVBoxLayout>(this), { top, { m_list, 1 } });
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(previewTypingPause);
-    connect(&m_pause, &QTimer::timeout, this, &FamilyPreview::look);
+    setUpSingleShot(m_pause, previewTypingPause, this, &FamilyPreview::look);
     connect(m_again, &QPushButton::clicked, this, &FamilyPreview::look);
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_list->clear();

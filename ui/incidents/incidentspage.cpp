@@ -5,6 +5,7 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/presentablenotice.h"
 #include "assessment/results/sameproblem.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "card/cardview.h"
 #include "card/livecard.h"
@@ -182,8 +183,7 @@ IncidentsPage::IncidentsPage(
     connect(&m_alerts, &AlertWatch::changed, this, &IncidentsPage::showList);
     connect(&m_problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
     connect(&Presentation::instance(), &Presentation::changed, this, &IncidentsPage::showList);
-    m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &IncidentsPage::reload);
+    setUpSingleShot(m_next, this, &IncidentsPage::reload);
 }
 
 void IncidentsPage::buildList()

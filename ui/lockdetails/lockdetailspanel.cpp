@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockdetailspanel.h"
 
+#include "base/async/singleshot.h"
 #include "base/text/bytetext.h"
 #include "card/cardview.h"
 #include "card/factrows.h"
@@ -87,8 +88,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, Settings& settings, c
     connect(&session, &Session::momentChanged, this, &LockDetailsPanel::refresh);
     connect(&Presentation::instance(), &Presentation::changed, this, &LockDetailsPanel::refresh);
     connect(actions.look, &QAction::triggered, m_live, &LiveCard::readKey);
-    m_lookDelay->setSingleShot(true);
-    connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
+    setUpSingleShot(*m_lookDelay, this, &LockDetailsPanel::look);
 }
 
 QWidget* LockDetailsPanel::takeHeading()

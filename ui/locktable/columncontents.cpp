@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/columncontents.h"
 
+#include "base/async/singleshot.h"
 #include "common/figure.h"
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
@@ -24,8 +25,7 @@ ColumnContents::ColumnContents(QTableView* view)
     : QObject(view)
     , m_view(view)
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &ColumnContents::measure);
+    setUpSingleShot(m_timer, this, &ColumnContents::measure);
 
     const QAbstractItemModel* model = view->model();
     connect(model, &QAbstractItemModel::dataChanged, this, &ColumnContents::measureSoon);

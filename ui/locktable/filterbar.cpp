@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/suspicions.h"
+#include "base/async/singleshot.h"
 #include "common/figure.h"
 #include "common/style/characterwidth.h"
 #include "common/style/icons.h"
@@ -97,11 +98,9 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_remarks->setForegroundRole(QPalette::PlaceholderText);
     m_remarks->setContentsMargins(paneMargin, tightMargin, paneMargin, tightMargin);
     m_remarks->hide();
-    m_debounce.setSingleShot(true);
-    m_debounce.setInterval(150ms);
     connect(m_edit, &QLineEdit::textChanged, &m_debounce, qOverload<>(&QTimer::start));
     connect(m_edit, &QLineEdit::returnPressed, this, &FilterBar::publish);
-    connect(&m_debounce, &QTimer::timeout, this, &FilterBar::publish);
+    setUpSingleShot(m_debounce, 150ms, this, &FilterBar::publish);
     new WordCompleter(m_edit, typedWords);
 }
 

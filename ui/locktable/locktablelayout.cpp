@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktablelayout.h"
 
+#include "base/async/singleshot.h"
 #include "common/style/characterwidth.h"
 #include "common/style/themestyle.h"
 #include "locktable/columncontents.h"
@@ -70,8 +71,7 @@ LockTableLayout::LockTableLayout(QTableView* view)
         [this](const QPoint& at) { m_menu->popup(m_header->mapToGlobal(at)); });
     connect(m_header, &QHeaderView::sectionResized, this, &LockTableLayout::sectionResized);
     connect(m_contents, &ColumnContents::changed, this, &LockTableLayout::followContents);
-    m_retry.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, &LockTableLayout::followContents);
+    setUpSingleShot(m_retry, this, &LockTableLayout::followContents);
     connect(m_header, &QHeaderView::geometriesChanged, m_contents, &ColumnContents::measureSoon);
     buildMenu();
     buildSortMenu();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktablemodel.h"
 
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "families/familyregistry.h"
 #include "locktable/grouprows.h"
@@ -119,10 +120,8 @@ LockTableModel::Private::Private(LockTableModel* model, const Clock& clock_)
     : q(model)
     , clock(clock_)
 {
-    structureTimer.setSingleShot(true);
-    QObject::connect(&structureTimer, &QTimer::timeout, q, [this] { changeStructure(); });
-    reviewTimer.setSingleShot(true);
-    QObject::connect(&reviewTimer, &QTimer::timeout, q, [this] { reviewNext(); });
+    setUpSingleShot(structureTimer, q, [this] { changeStructure(); });
+    setUpSingleShot(reviewTimer, q, [this] { reviewNext(); });
     ghostTimer.setInterval(ghostInterval);
     QObject::connect(&ghostTimer, &QTimer::timeout, q, [this] { expireGhosts(); });
     briefTimer.setInterval(briefInterval);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktableview.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "common/clipboard.h"
 #include "common/style/motion.h"
@@ -160,9 +161,7 @@ void LockTableView::Private::connectModel()
         if (!toggleGroup(index.row()))
             activate(index.row());
     });
-    visibleTimer.setSingleShot(true);
-    visibleTimer.setInterval(visibleLocksInterval);
-    connect(&visibleTimer, &QTimer::timeout, q, &LockTableView::visibleLocksChanged);
+    setUpSingleShot(visibleTimer, visibleLocksInterval, q, &LockTableView::visibleLocksChanged);
 }
 
 bool LockTableView::Private::activate(int row)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/unknownagecounter.h"
 
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "locktable/locktablemodel.h"
 #include "table/locksearch.h"
@@ -11,8 +12,7 @@ UnknownAgeCounter::UnknownAgeCounter(const LockTableModel& model, QObject* paren
     : QObject(parent)
     , m_model(model)
 {
-    m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &UnknownAgeCounter::count);
+    setUpSingleShot(m_next, this, &UnknownAgeCounter::count);
 }
 
 void UnknownAgeCounter::setFilter(const LockFilter& filter)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/holdspanel.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
@@ -73,9 +74,7 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     auto* bottom = addParts(new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 } });
     layout->addLayout(bottom);
     orderTabs(layout);
-    m_typing->setSingleShot(true);
-    m_typing->setInterval(typingRest);
-    connect(m_typing, &QTimer::timeout, this, &HoldsPanel::refresh);
+    setUpSingleShot(*m_typing, typingRest, this, &HoldsPanel::refresh);
     connect(m_reader, &HistoryReader::arrived, this, &HoldsPanel::showHistory);
     connect(m_reader, &HistoryReader::failed, this, [this](const Error& error) {
         m_error = error;

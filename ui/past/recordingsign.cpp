@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/recordingsign.h"
 
+#include "base/async/singleshot.h"
 #include "base/errortext.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
@@ -39,10 +40,8 @@ RecordingSign::RecordingSign(RecordingKeeper& keeper, QWidget* parent)
     connect(menu, &QMenu::aboutToShow, this, &RecordingSign::fillMenu);
     setMenu(menu);
     connect(&keeper, &RecordingKeeper::changed, this, &RecordingSign::refresh);
-    m_growth->setSingleShot(true);
-    m_growth->setInterval(refreshInterval);
     connect(&Presentation::instance(), &Presentation::changed, this, &RecordingSign::refresh);
-    connect(m_growth, &QTimer::timeout, this, &RecordingSign::refresh);
+    setUpSingleShot(*m_growth, refreshInterval, this, &RecordingSign::refresh);
     refresh();
 }
 

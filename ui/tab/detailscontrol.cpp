@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/detailscontrol.h"
 
+#include "base/async/singleshot.h"
 #include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
@@ -138,8 +139,7 @@ void DetailsControl::wireCopying()
 // The list can report a change on every frame, and reading 10,000 selected rows takes milliseconds.
 void DetailsControl::wireSelection()
 {
-    m_nextSelection.setSingleShot(true);
-    connect(&m_nextSelection, &QTimer::timeout, this, &DetailsControl::showSelection);
+    setUpSingleShot(m_nextSelection, this, &DetailsControl::showSelection);
     const auto schedule = [this] {
         const auto rested = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_selectionShownAt);
         const Milliseconds rest = m_selectedCount > mostPromptlyShownLocks ? largeSelectionRest : Milliseconds(0);

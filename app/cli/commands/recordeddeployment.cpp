@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/recordeddeployment.h"
 
+#include "base/async/singleshot.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "cli/session/sharedoptions.h"
@@ -87,8 +88,7 @@ RecordedDeployment::RecordedDeployment(Session& session, NamedDeployment target,
     WatchSession::configure(m_target.invocation.deployment.watch);
     if (std::ranges::any_of(m_specs, [](const ConnectionSpec& spec) { return spec.tls.insecure; }))
         m_job.note(insecureTlsText());
-    m_retry.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, &RecordedDeployment::fetchPassword);
+    setUpSingleShot(m_retry, this, &RecordedDeployment::fetchPassword);
     connect(&m_job, &RecordJob::failed, this, &RecordedDeployment::handleFailure);
     connect(&m_job, &RecordJob::recovered, this, [this] { m_delay = firstDeploymentRetry; });
 }

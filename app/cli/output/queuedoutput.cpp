@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/output/queuedoutput.h"
 
+#include "base/async/singleshot.h"
+
 #include <QFileDevice>
 
 #include <cerrno>
@@ -45,8 +47,7 @@ QueuedOutput::QueuedOutput(QIODevice& device, std::function<void(quint64)> onDro
     , m_descriptor(descriptorOf(device))
     , m_onDropped(std::move(onDropped))
 {
-    m_retry.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, [this] { flush(0); });
+    setUpSingleShot(m_retry, this, [this] { flush(0); });
 }
 
 void QueuedOutput::write(const QByteArray& message)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/commandprocess.h"
 
+#include "base/async/singleshot.h"
+
 #include <utility>
 
 namespace lockscope::cli {
@@ -25,8 +27,7 @@ CommandProcess::CommandProcess(QObject* parent)
     m_process.keepGuard();
     setVariable(m_workers.variable(), QStringLiteral("1"));
 
-    m_grace.setSingleShot(true);
-    connect(&m_grace, &QTimer::timeout, this, &CommandProcess::killWhatIsLeft);
+    setUpSingleShot(m_grace, this, &CommandProcess::killWhatIsLeft);
     connect(&m_look, &QTimer::timeout, this, &CommandProcess::lookWhatIsLeft);
     connect(&m_process, &QProcess::finished, this, &CommandProcess::onExit);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/liveview.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/text/cellwidth.h"
 #include "cli/output/clitext.h"
@@ -50,8 +51,7 @@ LiveView::LiveView(Session& session, Content content)
     : m_session(session)
     , m_content(std::move(content))
 {
-    m_timer.setSingleShot(true);
-    m_timer.callOnTimeout(&m_timer, [this] { update(); });
+    setUpSingleShot(m_timer, &m_timer, [this] { update(); });
 }
 
 LiveView::~LiveView() { m_session.showStatus({}); }

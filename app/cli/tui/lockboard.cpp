@@ -3,6 +3,7 @@
 
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -60,9 +61,7 @@ LockBoard::LockBoard(const TableChoice& choice, Deployment* deployment, PastPlay
     , m_filter(choice.typedFilter)
     , m_sort(choice.sort.value_or(LockSort { LockColumn::State, Qt::DescendingOrder }))
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(drawnSoon);
-    connect(&m_soon, &QTimer::timeout, this, &LockBoard::draw);
+    setUpSingleShot(m_soon, drawnSoon, this, &LockBoard::draw);
     connect(&m_tick, &QTimer::timeout, this, &LockBoard::draw);
     m_tick.start(drawnAnyway);
     connect(&m_terminal, &Terminal::pressed, this, &LockBoard::onPressed);

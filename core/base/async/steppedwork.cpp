@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/steppedwork.h"
 
+#include "base/async/singleshot.h"
+
 #include <utility>
 
 namespace lockscope {
 
 SteppedWork::SteppedWork()
 {
-    m_nextTurn.setSingleShot(true);
-    QObject::connect(&m_nextTurn, &QTimer::timeout, &m_nextTurn, [this] { advance(); });
+    setUpSingleShot(m_nextTurn, &m_nextTurn, [this] { advance(); });
 }
 
 void SteppedWork::start(std::function<bool()> step, std::function<void()> done)

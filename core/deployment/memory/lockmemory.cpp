@@ -7,6 +7,7 @@
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -169,8 +170,7 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options, con
         loadTracedLockKeys(file, std::bind_front(&LockMemory::isWatchedDatabase, this), m_holds->lockKeys());
         m_evidence.saveLockKeysIn(file, m_holds->lockKeys());
     }
-    m_ageSave.setSingleShot(true);
-    connect(&m_ageSave, &QTimer::timeout, this, &LockMemory::saveAges);
+    setUpSingleShot(m_ageSave, this, &LockMemory::saveAges);
     if (!watch)
         return;
 
@@ -180,8 +180,7 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options, con
     // A recording that begins with the deployment is named right after this object is made.
     QTimer::singleShot(0, this, [this] { whenLoaded([] {}); });
     connect(watch, &WatchEngine::passCompleted, this, &LockMemory::onPassCompleted);
-    m_holdsExpiry.setSingleShot(true);
-    connect(&m_holdsExpiry, &QTimer::timeout, this, [this] { m_holds->earlier().replace({}); });
+    setUpSingleShot(m_holdsExpiry, this, [this] { m_holds->earlier().replace({}); });
 }
 
 LockMemory::~LockMemory()

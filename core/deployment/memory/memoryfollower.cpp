@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/memoryfollower.h"
 
+#include "base/async/singleshot.h"
 #include "deployment/deployment.h"
 
 #include <QDateTime>
@@ -21,8 +22,7 @@ constexpr int restAfterRecall = 40;
 MemoryFollower::MemoryFollower(std::function<void(const Recall&)> receiver)
     : m_receiver(std::move(receiver))
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_timer, this, [this] {
         recall();
         m_timer.start(std::max(recallInterval, m_lastTook * restAfterRecall));
     });

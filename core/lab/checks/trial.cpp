@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/trial.h"
 
+#include "base/async/singleshot.h"
 #include "lab/model/stresstext.h"
 
 #include <QPointer>
@@ -57,9 +58,8 @@ Trial::Trial(CheckServers& servers, const LockProfile& profile, Clients clients,
         m_clients[i]->observe([this] { wake(); });
     }
 
-    m_wakeUp.setSingleShot(true);
     m_wakeUp.setTimerType(Qt::PreciseTimer);
-    connect(&m_wakeUp, &QTimer::timeout, this, &Trial::resume);
+    setUpSingleShot(m_wakeUp, this, &Trial::resume);
 
     connect(&m_heartbeat, &QTimer::timeout, this, [this] {
         m_runningTimeAtBeat = runningTime();

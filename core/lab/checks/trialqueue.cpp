@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/trialqueue.h"
 
+#include "base/async/singleshot.h"
 #include "lab/checks/moves.h"
 
 #include <algorithm>
@@ -33,8 +34,7 @@ TrialQueue::TrialQueue(const StressConfig& config, CheckServers& servers, const 
     , m_profile(profile)
     , m_pool(config, servers.specs(), servers.prefix())
 {
-    m_advance.setSingleShot(true);
-    connect(&m_advance, &QTimer::timeout, this, &TrialQueue::advance);
+    setUpSingleShot(m_advance, this, &TrialQueue::advance);
 }
 
 void TrialQueue::add(Order order)

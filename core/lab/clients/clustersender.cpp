@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/clients/clustersender.h"
 
+#include "base/async/singleshot.h"
+
 namespace lockscope {
 
 namespace {
@@ -32,9 +34,7 @@ ClusterSender::ClusterSender(WorkerLinks& links, Milliseconds patience)
     : m_links(links)
     , m_patience(patience)
 {
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(pauseLength);
-    connect(&m_pause, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_pause, pauseLength, this, [this] {
         for (std::unique_ptr<Errand>& errand : std::exchange(m_waiting, {}))
             depart(std::move(errand));
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/clients/stressworker.h"
 
+#include "base/async/singleshot.h"
 #include "lab/adapters/adapterpool.h"
 
 namespace lockscope {
@@ -27,8 +28,7 @@ StressWorker::StressWorker(const RunPlan& plan, int number, Referee& referee, Wo
     for (int i = 0; i < count; ++i)
         m_clients.push_back(std::make_unique<VirtualClient>(*this, quint32(i * plan.threads + number), quint32(i)));
     m_sectionsBegun.resize(size_t(count));
-    m_drain.setSingleShot(true);
-    connect(&m_drain, &QTimer::timeout, this, &StressWorker::finish);
+    setUpSingleShot(m_drain, this, &StressWorker::finish);
     connect(&m_spanPace, &QTimer::timeout, this, &StressWorker::tellSpans);
 }
 

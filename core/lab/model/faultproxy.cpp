@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/model/faultproxy.h"
 
+#include "base/async/singleshot.h"
+
 #include <QLocalSocket>
 #include <QNetworkProxy>
 #include <QRandomGenerator>
@@ -59,9 +61,8 @@ FaultProxy::Pipe::Pipe(FaultProxy& proxy, QTcpSocket* client)
     connectUpstream(proxy.m_upstream);
     m_lanes[0] = { m_client, m_server, false, {}, {} };
     m_lanes[1] = { m_server, m_client, true, {}, {} };
-    m_due.setSingleShot(true);
     m_due.setTimerType(Qt::PreciseTimer);
-    connect(&m_due, &QTimer::timeout, this, &Pipe::pump);
+    setUpSingleShot(m_due, this, &Pipe::pump);
     connect(m_client, &QIODevice::readyRead, this, &Pipe::pump);
     connect(m_client, &QAbstractSocket::disconnected, this, &Pipe::end);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/servers/labreplica.h"
 
+#include "base/async/singleshot.h"
 #include "lab/model/stresstext.h"
 #include "redis/link/linkoptions.h"
 
@@ -39,9 +40,7 @@ Result<std::unique_ptr<LabReplica>> LabReplica::make(const ConnectionSpec& maste
     replica->m_control = makeControlLink(replica->m_server->tcpSpec(), timeout);
     replica->m_pace.setInterval(askInterval);
     connect(&replica->m_pace, &QTimer::timeout, replica.get(), &LabReplica::askInStep);
-    replica->m_comeBack.setSingleShot(true);
-    replica->m_comeBack.setInterval(downTime);
-    connect(&replica->m_comeBack, &QTimer::timeout, replica.get(), &LabReplica::comeBack);
+    setUpSingleShot(replica->m_comeBack, downTime, replica.get(), &LabReplica::comeBack);
     return replica;
 }
 

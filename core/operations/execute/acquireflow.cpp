@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/acquireflow.h"
 
+#include "base/async/singleshot.h"
 #include "base/randomtoken.h"
 #include "families/model/lockscripts.h"
 #include "families/ownlocks.h"
@@ -135,10 +136,8 @@ AcquireFlow::AcquireFlow(QList<Connection*> masters, const Clock& clock, const F
     , m_handler(std::move(handler))
     , m_isOwnToken(request.token.isEmpty())
 {
-    m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &AcquireFlow::begin);
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, &AcquireFlow::onPatienceOver);
+    setUpSingleShot(m_pause, this, &AcquireFlow::begin);
+    setUpSingleShot(m_patience, this, &AcquireFlow::onPatienceOver);
 }
 
 AcquireFlow::~AcquireFlow()

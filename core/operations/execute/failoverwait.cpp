@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/failoverwait.h"
 
+#include "base/async/singleshot.h"
+
 #include <utility>
 
 namespace lockscope {
@@ -21,10 +23,8 @@ Endpoint masterEndpointOf(const TopologyMap& map, const QByteArray& key)
 FailoverWait::FailoverWait(ServerTopology& topology)
     : m_topology(topology)
 {
-    m_evaluation.setSingleShot(true);
-    m_poll.setSingleShot(true);
-    connect(&m_evaluation, &QTimer::timeout, this, &FailoverWait::evaluate);
-    connect(&m_poll, &QTimer::timeout, &m_topology, &ServerTopology::refresh);
+    setUpSingleShot(m_evaluation, this, &FailoverWait::evaluate);
+    setUpSingleShot(m_poll, &m_topology, &ServerTopology::refresh);
     connect(&m_topology, &ServerTopology::replied, this, [this] { m_evaluation.start(0); });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/lockcleanup.h"
 
+#include "base/async/singleshot.h"
 #include "operations/execute/holdeffects.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/model/operationtext.h"
@@ -36,10 +37,8 @@ LockCleanup::LockCleanup(LockWriter& writer, Plan plan, LockRouter::Handler<void
     , m_plan(std::move(plan))
     , m_done(std::move(done))
 {
-    m_pause.setSingleShot(true);
-    m_patience.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &LockCleanup::attempt);
-    connect(&m_patience, &QTimer::timeout, this, [this] { finish(fail(m_error)); });
+    setUpSingleShot(m_pause, this, &LockCleanup::attempt);
+    setUpSingleShot(m_patience, this, [this] { finish(fail(m_error)); });
     connect(&writer, &LockWriter::canceled, this, &LockCleanup::cancel);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/lockrouter.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "base/text/processname.h"
 #include "locks/evidence/clientlist.h"
@@ -52,8 +53,7 @@ public:
         , m_attempt(std::move(attempt))
         , m_done(std::move(done))
     {
-        m_timer.setSingleShot(true);
-        connect(&m_timer, &QTimer::timeout, this, [this] {
+        setUpSingleShot(m_timer, this, [this] {
             if (m_needsMap)
                 end(fail(m_router.m_topology.error().value_or(makeError(ErrorKind::Timeout))));
             else

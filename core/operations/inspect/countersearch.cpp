@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/countersearch.h"
 
+#include "base/async/singleshot.h"
 #include "locks/names/namequery.h"
 #include "locks/names/resourcename.h"
 #include "redis/link/linkoptions.h"
@@ -32,9 +33,8 @@ CounterSearch::CounterSearch(const QList<PreviewedLock>& locks, Handler handler,
     , m_locks(locks)
     , m_handler(std::move(handler))
 {
-    m_limit.setSingleShot(true);
     m_limit.setTimerType(Qt::PreciseTimer);
-    connect(&m_limit, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_limit, this, [this] {
         m_found.isComplete = false;
         finish();
     });

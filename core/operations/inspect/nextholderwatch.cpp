@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/nextholderwatch.h"
 
+#include "base/async/singleshot.h"
 #include "families/model/lockholders.h"
 #include "families/publictoken.h"
 #include "operations/inspect/holderselection.h"
@@ -41,9 +42,8 @@ NextHolderWatch::NextHolderWatch(const QList<Connection*>& masters, const Clock&
         ReleaseObserver* observer = ReleaseObserver::of(*link);
         m_masters.push_back({ link, observer ? observer->take(m_key) : nullptr });
     }
-    m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, &NextHolderWatch::look);
+    setUpSingleShot(m_timer, this, &NextHolderWatch::look);
 }
 
 NextHolderWatch::~NextHolderWatch()

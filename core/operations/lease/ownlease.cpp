@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/lease/ownlease.h"
 
+#include "base/async/singleshot.h"
+
 #include <QFutureWatcher>
 
 #include <algorithm>
@@ -32,9 +34,8 @@ OwnLease::OwnLease(AcquireGrant grant, bool renews, Extend extend, const Clock& 
     , m_clock(clock)
     , m_renews(renews)
 {
-    m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_timer, this, [this] {
         checkValidity();
         if (m_renews && m_renewAt <= m_clock.now())
             send(true);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/quorumround.h"
 
+#include "base/async/singleshot.h"
+
 #include <QPointer>
 
 #include <algorithm>
@@ -31,9 +33,8 @@ void QuorumRound::start()
 {
     m_awaited = m_answers.size() + 1; // one more until everybody was asked
     if (m_question.timeout > 0ms) {
-        m_timer.setSingleShot(true);
         m_timer.setTimerType(Qt::PreciseTimer);
-        connect(&m_timer, &QTimer::timeout, this, &QuorumRound::conclude);
+        setUpSingleShot(m_timer, this, &QuorumRound::conclude);
         m_timer.start(std::min<Milliseconds>(m_question.timeout, 24h));
     }
     const QPointer self(this);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/async/singleshot.h"
 #include "base/uniquefunction.h"
 
 #include <QList>
@@ -25,8 +26,7 @@ public:
     explicit GroupedCalls(Call call)
         : m_call(std::move(call))
     {
-        m_nextTurn.setSingleShot(true);
-        QObject::connect(&m_nextTurn, &QTimer::timeout, &m_nextTurn, [this] { flush(); });
+        setUpSingleShot(m_nextTurn, &m_nextTurn, [this] { flush(); });
     }
 
     void add(Request request, Handler handler)

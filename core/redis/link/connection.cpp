@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/connection.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "base/logging.h"
 #include "redis/link/closedcommands.h"
@@ -42,8 +43,7 @@ public:
         , deadlineTimer(&link)
     {
         link.setParent(owner);
-        deadlineTimer.setSingleShot(true);
-        QObject::connect(&deadlineTimer, &QTimer::timeout, &link, [this] { checkDeadlines(); });
+        setUpSingleShot(deadlineTimer, &link, [this] { checkDeadlines(); });
     }
 
     void linkStateChanged(State state) override { Q_EMIT q->stateChanged(state); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/hostdialer.h"
 
+#include "base/async/singleshot.h"
 #include "base/async/workerpool.h"
 #include "redis/link/tcptransport.h"
 
@@ -33,8 +34,7 @@ HostDialer::HostDialer(Endpoint endpoint, Resolver resolver)
     : m_endpoint(std::move(endpoint))
     , m_resolver(resolver)
 {
-    m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &HostDialer::tryNext);
+    setUpSingleShot(m_next, this, &HostDialer::tryNext);
 }
 
 void HostDialer::start()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/async/singleshot.h"
 #include "redis/link/connection.h"
 
 #include <QTimer>
@@ -21,8 +22,7 @@ protected:
         , m_answer(std::move(fallback))
         , m_handler(std::move(handler))
     {
-        m_patience.setSingleShot(true);
-        connect(&m_patience, &QTimer::timeout, this, [this] { finish(); });
+        setUpSingleShot(m_patience, this, [this] { finish(); });
         m_patience.start(patience);
     }
     [[nodiscard]] Milliseconds patience() const { return m_patience.intervalAsDuration(); }

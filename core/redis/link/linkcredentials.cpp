@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/linkcredentials.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "base/logging.h"
 
@@ -23,9 +24,8 @@ LinkCredentials::LinkCredentials(const ConnectionSpec& spec, Sender send, QObjec
     , m_send(std::move(send))
     , m_timer(this)
 {
-    m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, &LinkCredentials::update);
+    setUpSingleShot(m_timer, this, &LinkCredentials::update);
     connect(m_provider.get(), &PasswordProvider::fetched, this, &LinkCredentials::update, Qt::QueuedConnection);
 }
 

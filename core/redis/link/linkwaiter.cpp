@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/linkwaiter.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 
 #include <algorithm>
@@ -32,8 +33,7 @@ LinkWaiter::LinkWaiter(Connection& connection, Milliseconds patience, Until unti
     : QObject(parent)
     , m_callback(std::move(callback))
 {
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, [this, &connection] { finish(fail(notReached(connection))); });
+    setUpSingleShot(m_patience, this, [this, &connection] { finish(fail(notReached(connection))); });
     // A TTL of months is longer than a timer can be; by then nobody waits for this any more.
     m_patience.start(std::min<Milliseconds>(patience, std::chrono::hours(24)));
     connect(&connection, &Connection::ready, this, [this] { finish({}); });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/serverlink.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "base/files/secretfile.h"
 #include "base/logging.h"
@@ -45,10 +46,8 @@ ServerLink::ServerLink(LinkUser& user, ConnectionSpec spec, std::shared_ptr<cons
     if (m_spec.passwordProvider)
         m_credentials = new LinkCredentials(
             m_spec, [this](const Command& auth) { return sendAuth(auth); }, this);
-    m_connectTimer.setSingleShot(true);
-    m_backoffTimer.setSingleShot(true);
-    connect(&m_backoffTimer, &QTimer::timeout, this, &ServerLink::connectNow);
-    connect(&m_connectTimer, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_backoffTimer, this, &ServerLink::connectNow);
+    setUpSingleShot(m_connectTimer, this, [this] {
         const bool inTls = m_state == State::Securing;
         drop(makeError(inTls                   ? ErrorKind::Tls
                 : m_state == State::Connecting ? ErrorKind::Connect

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/subscriber.h"
 
+#include "base/async/singleshot.h"
 #include "base/diagnosis.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/serverlink.h"
@@ -29,8 +30,7 @@ public:
         , livenessTimer(&link)
     {
         link.setParent(owner);
-        livenessTimer.setSingleShot(true);
-        QObject::connect(&livenessTimer, &QTimer::timeout, &link, [this] { checkLiveness(); });
+        setUpSingleShot(livenessTimer, &link, [this] { checkLiveness(); });
     }
 
     void linkStateChanged(Connection::State state) override { isReady = state == Connection::State::Ready; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/tunnel.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "base/platform/descriptors.h"
 #include "redis/link/kubetunnel.h"
@@ -43,8 +44,7 @@ Tunnel::Tunnel(Endpoint endpoint, QString program, const ChildOptions& options, 
     , m_process(options, this)
     , m_patience(this)
 {
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, &Tunnel::conclude);
+    setUpSingleShot(m_patience, this, &Tunnel::conclude);
     connect(&m_process, &QProcess::readyReadStandardError, this, &Tunnel::collect);
     connect(&m_process, &QProcess::started, this, [this] {
         if (m_socket >= 0)

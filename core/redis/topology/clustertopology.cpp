@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/topology/clustertopology.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "redis/link/retire.h"
 #include "redis/redistext.h"
@@ -140,9 +141,8 @@ ClusterTopology::ClusterTopology(ConnectionSpec spec, std::shared_ptr<const Comm
     , m_gate(std::move(gate))
     , m_options(std::move(options))
 {
-    m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_timer, this, [this] {
         if (m_connection && m_connection->isReady())
             ask();
         else if (!m_connection)

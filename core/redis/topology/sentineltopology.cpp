@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/topology/sentineltopology.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "redis/link/linkoptions.h"
 #include "redis/link/retire.h"
@@ -28,13 +29,11 @@ SentinelTopology::SentinelTopology(
     , m_gate(std::move(gate))
     , m_options(std::move(options))
 {
-    m_retry.setSingleShot(true);
-    m_judgeSoon.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_retry, this, [this] {
         if (m_candidate && m_candidate->isReady())
             m_candidate->send({ "ROLE" }, [this](const Result<ReplyView>& reply) { handleRole(reply); });
     });
-    connect(&m_judgeSoon, &QTimer::timeout, this, &SentinelTopology::judge);
+    setUpSingleShot(m_judgeSoon, this, &SentinelTopology::judge);
     connect(&m_judgeSoon, &QTimer::timeout, this, &ServerTopology::replied);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/discovery/discovery.h"
 
+#include "base/async/singleshot.h"
 #include "base/errortext.h"
 #include "base/text/globpattern.h"
 #include "families/declared/declaredfamily.h"
@@ -72,8 +73,7 @@ Discovery::Discovery(const ConnectionSpec& spec, const std::shared_ptr<const Com
     m_queue.setNameTest([this](QByteArrayView key) { return m_registry.isDeclaredName(key); });
     m_queue.setScreen(&m_selector);
     // Deferred, because the selector may add keys after a reading has been handled.
-    m_allRead.setSingleShot(true);
-    connect(&m_allRead, &QTimer::timeout, this, &Discovery::continueIfAllRead);
+    setUpSingleShot(m_allRead, this, &Discovery::continueIfAllRead);
     m_server.database = spec.database;
     m_server.readOnly = gate->isReadOnly();
     m_server.listening = ListenMode::None;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/discovery/keyfinder.h"
 
+#include "base/async/singleshot.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/redissonnames.h"
 #include "redis/link/linkoptions.h"
@@ -43,8 +44,7 @@ KeyFinder::KeyFinder(TopologyMap map, std::shared_ptr<const CommandGate> gate, W
             place.isFirstOfMaster = false;
         }
     }
-    m_limit.setSingleShot(true);
-    connect(&m_limit, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_limit, this, [this] {
         m_found.isComplete = false;
         finish();
     });

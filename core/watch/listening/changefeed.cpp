@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/changefeed.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 
 // The feed prefers keyspace notifications, then broadcast CLIENT TRACKING, then polling. If CONFIG is not readable, it
@@ -28,9 +29,7 @@ ChangeFeed::ChangeFeed(Connection& connection, const std::shared_ptr<const Comma
     connectEar(m_notifications);
     connectEar(m_tracking);
     connect(&m_trackingListener, &ChangeListener::flushed, this, &ChangeFeed::flushed);
-    m_takeover.setSingleShot(true);
-    m_takeover.setInterval(1s);
-    connect(&m_takeover, &QTimer::timeout, this, &ChangeFeed::update);
+    setUpSingleShot(m_takeover, 1s, this, &ChangeFeed::update);
 }
 
 void ChangeFeed::setPrefetch(const KeyEventBatch::Prefetch& prefetch)

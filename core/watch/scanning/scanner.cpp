@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scanner.h"
 
+#include "base/async/singleshot.h"
 #include "base/logging.h"
 #include "base/text/globpattern.h"
 
@@ -14,9 +15,8 @@ Scanner::Scanner(Connection& connection, const Clock& clock, QList<QByteArray> g
     , m_clock(clock)
     , m_globs(std::move(globs))
 {
-    m_pause.setSingleShot(true);
     m_pause.setTimerType(Qt::PreciseTimer);
-    connect(&m_pause, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_pause, this, [this] {
         m_waiting = true;
         if (!m_heldBack)
             sendNext();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scanreplica.h"
 
+#include "base/async/singleshot.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -37,9 +38,7 @@ ScanReplica::ScanReplica(Connection& master, const Clock& clock, Milliseconds co
     , m_timeout(commandTimeout)
 {
     m_source.wanted = true;
-    m_poll.setSingleShot(true);
-    m_poll.setInterval(pollInterval);
-    connect(&m_poll, &QTimer::timeout, this, &ScanReplica::askReplica);
+    setUpSingleShot(m_poll, pollInterval, this, &ScanReplica::askReplica);
     m_compare.setInterval(compareInterval);
     connect(&m_compare, &QTimer::timeout, this, &ScanReplica::compare);
 }

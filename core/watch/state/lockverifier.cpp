@@ -2,6 +2,7 @@
 #include "watch/state/lockverifier.h"
 
 #include "assessment/assessment.h"
+#include "base/async/singleshot.h"
 #include "families/heuristics/plainfamily.h"
 
 #include <algorithm>
@@ -74,9 +75,8 @@ LockVerifier::LockVerifier(
         const bool matters = telling.isEmpty() || sample.type == KeyType::List || m_explicitMatch;
         return matters || hasLockLikeName(sample.key) ? telling : QByteArray();
     });
-    m_deadlineTimer.setSingleShot(true);
     m_deadlineTimer.setTimerType(Qt::PreciseTimer);
-    connect(&m_deadlineTimer, &QTimer::timeout, this, &LockVerifier::pokeDueLocks);
+    setUpSingleShot(m_deadlineTimer, this, &LockVerifier::pokeDueLocks);
     connect(&m_turnTimer, &QTimer::timeout, this, &LockVerifier::verifyInTurn);
     connect(&m_waiters, &WaiterWatch::changed, this, &LockVerifier::changed);
     connect(&m_holders, &HolderWatch::changed, this, &LockVerifier::changed);

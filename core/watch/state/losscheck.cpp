@@ -29,8 +29,7 @@ LossCheck::LossCheck(Connection& connection, const Clock& clock, LockTracker& tr
     , m_tracker(tracker)
     , m_handler(std::move(handler))
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] {
+    setUpSingleShot(m_timer, this, [this] {
         m_checkedAt = m_clock.now();
         sample();
     });
@@ -195,4 +194,5 @@ void LossCheck::releaseAll()
 
 } // namespace lockscope
 
+#include "base/async/singleshot.h"
 #include "moc_losscheck.cpp"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/verifyqueue.h"
 
+#include "base/async/singleshot.h"
 #include "base/heap.h"
 #include "families/familyregistry.h"
 #include "families/heuristics/plainfamily.h"
@@ -44,11 +45,9 @@ VerifyQueue::VerifyQueue(
     , m_serverClock(clock)
 {
     // Sending waits for the end of the event-loop turn, so that `set` and `expire` of one SET PX are one read.
-    m_pumpTimer.setSingleShot(true);
-    connect(&m_pumpTimer, &QTimer::timeout, this, &VerifyQueue::pump);
-    m_budgetTimer.setSingleShot(true);
+    setUpSingleShot(m_pumpTimer, this, &VerifyQueue::pump);
     m_budgetTimer.setTimerType(Qt::PreciseTimer);
-    connect(&m_budgetTimer, &QTimer::timeout, this, &VerifyQueue::pump);
+    setUpSingleShot(m_budgetTimer, this, &VerifyQueue::pump);
 }
 
 bool VerifyQueue::contains(QByteArrayView key) const { return m_index.contains(HashedKey::borrow(key)); }
