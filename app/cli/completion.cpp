@@ -2,6 +2,7 @@
 #include "cli/completion.h"
 
 #include "base/config/typedbytes.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "cli/commandline.h"
 #include "cli/grammar.h"
@@ -39,9 +40,7 @@ const OptionWord* findOption(const Grammar& grammar, const Place& place, const Q
 {
     const QString name = word.section(u'=', 0, 0);
     const auto findIn = [&name](const std::vector<OptionWord>& options) -> const OptionWord* {
-        const auto found = std::find_if(
-            options.begin(), options.end(), [&name](const OptionWord& option) { return option.name == name; });
-        return found == options.end() ? nullptr : &*found;
+        return findBy(options, name, &OptionWord::name);
     };
     const OptionWord* found = place.command ? findIn(place.command->options) : nullptr;
     if (!found)
@@ -75,8 +74,7 @@ Place placeBehind(const Grammar& grammar, const QStringList& words)
             if (option && !option->value.isEmpty() && !word.contains(u'='))
                 place.option = option;
         } else if (!place.command && !place.isForeign) {
-            const auto found = std::find_if(grammar.commands.begin(), grammar.commands.end(),
-                [&word](const CommandWord& command) { return command.name == word; });
+            const auto found = std::ranges::find(grammar.commands, word, &CommandWord::name);
             place.isForeign = found == grammar.commands.end();
             place.command = place.isForeign ? nullptr : &*found;
         } else {
@@ -89,8 +87,7 @@ Place placeBehind(const Grammar& grammar, const QStringList& words)
 bool startsSandbox(const Invocation& invocation)
 {
     const QList<ConnectionSpec>& specs = invocation.deployment.specs;
-    return std::any_of(
-        specs.cbegin(), specs.cend(), [](const ConnectionSpec& spec) { return spec.topology == Topology::Sandbox; });
+    return containsBy(specs, Topology::Sandbox, &ConnectionSpec::topology);
 }
 
 /// A program that prints the password may open a dialog for its own.

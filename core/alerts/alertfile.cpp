@@ -224,8 +224,7 @@ void AlertFileParser::endSection()
     if (m_rule.condition == AlertCondition::Failing && !m_rule.filterText.isEmpty())
         return fault(
             AlertText::tr("the condition 'failing' is about the server, and accepts no filter"), m_sectionLine);
-    const auto same = std::find_if(m_contents.rules.begin(), m_contents.rules.end(),
-        [this](const AlertRule& rule) { return rule.name == m_rule.name; });
+    const auto same = std::ranges::find(m_contents.rules, m_rule.name, &AlertRule::name);
     if (same != m_contents.rules.end())
         *same = m_rule;
     else if (m_contents.rules.size() < maximumAlertRules)

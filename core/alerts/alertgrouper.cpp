@@ -3,6 +3,7 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/noticetext.h"
+#include "base/lookup.h"
 #include "families/lockrole.h"
 
 #include <QCryptographicHash>
@@ -98,10 +99,9 @@ AlertGroup* AlertGrouper::alertOfSameFault(const AlertSubject& subject, const Al
     }
 
     const std::pair lockGroup(subject.database, groupPatternOf(subject.key));
-    const auto found = std::ranges::find_if(m_groups, [&lockGroup](const AlertGroup& group) {
+    return findWhere(m_groups, [&lockGroup](const AlertGroup& group) {
         return !group.members.empty() && group.lockGroups.contains(lockGroup);
     });
-    return found == m_groups.end() ? nullptr : &*found;
 }
 
 void AlertGrouper::join(AlertSubject& subject, AlertFinding& finding, const AlertMoment& moment)

@@ -142,8 +142,7 @@ void AlertKeeper::resume(const AlertState& state)
 
     // Whoever was being told when the last program ended may not have heard it.
     for (HookTask task : state.open) {
-        const auto hook = std::find_if(
-            m_hookList.begin(), m_hookList.end(), [&task](const AlertHook& one) { return one.name == task.hook.name; });
+        const auto hook = std::ranges::find(m_hookList, task.hook.name, &AlertHook::name);
         if (hook == m_hookList.end())
             continue;
         task.hook = *hook;

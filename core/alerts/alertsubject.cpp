@@ -2,6 +2,7 @@
 #include "alerts/alertsubject.h"
 
 #include "alerts/alertcondition.h"
+#include "base/lookup.h"
 
 namespace lockscope {
 
@@ -35,8 +36,7 @@ void AlertSubject::endHold(qint64 heldMs, const LockRecord* nextHolder)
 
 AlertSubject* AlertSubjects::find(qint32 database, const QByteArray& key)
 {
-    const auto found = m_subjects.find({ database, key });
-    return found == m_subjects.end() ? nullptr : &found->second;
+    return findValue(m_subjects, { database, key });
 }
 
 AlertSubject& AlertSubjects::findOrAdd(qint32 database, const QByteArray& key)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/alertrules.h"
+#include "base/lookup.h"
 
 #include <QHash>
 #include <QSet>
@@ -47,12 +48,7 @@ struct AlertSubject {
     static constexpr qint32 countingDatabase = -1;
     [[nodiscard]] bool isRule() const { return database == countingDatabase; }
     [[nodiscard]] bool canTell(const AlertFinding& finding) const { return !unknownSince && !finding.unobservedSince; }
-    [[nodiscard]] AlertFinding* find(qsizetype rule)
-    {
-        const auto found = std::find_if(
-            findings.begin(), findings.end(), [rule](const AlertFinding& finding) { return finding.rule == rule; });
-        return found == findings.end() ? nullptr : &*found;
-    }
+    [[nodiscard]] AlertFinding* find(qsizetype rule) { return findBy(findings, rule, &AlertFinding::rule); }
     [[nodiscard]] quint16 node() const { return lock ? lock->node : 0; }
     /// Makes the ages in messages about the hold of `unconfirmed` stop at `confirmedAt`.
     void stopAges(const LockRecord& unconfirmed, SteadyTime confirmedAt);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/recorderalerts.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -16,7 +18,7 @@ int alertRankOf(const Notice& notice)
 
 const Notice* coveringAlert(const Notice& own, const QList<Notice>& shared)
 {
-    const auto found = std::ranges::find_if(shared, [&own](const Notice& other) {
+    return findWhere(shared, [&own](const Notice& other) {
         // A recorder that cannot see the locks must not hide what the window sees.
         if (other.state == NoticeState::CannotTell || alertRankOf(other) > alertRankOf(own)
             || (other.state == NoticeState::Resolved && own.state != NoticeState::Resolved))
@@ -31,7 +33,6 @@ const Notice* coveringAlert(const Notice& own, const QList<Notice>& shared)
         return common > 0
             && (quint64(common) == own.keyCount || (other.rule == own.rule && other.keyCount >= own.keyCount));
     });
-    return found == shared.end() ? nullptr : &*found;
 }
 
 QList<Silence> withSharedSilences(const QList<Silence>& own, const QList<Silence>& shared)

@@ -3,6 +3,7 @@
 
 #include "alerts/alerttext.h"
 #include "base/config/typedbytes.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
@@ -38,7 +39,7 @@ bool SilenceMatcher::covers(const QString& rule, const LockRecord* lock, SteadyT
 
 Result<QString> silenceSelector(const QString& match, const QList<AlertRule>& rules, const QByteArrayList& knownKeys)
 {
-    if (std::ranges::any_of(rules, [&match](const AlertRule& rule) { return rule.name == match; }))
+    if (containsBy(rules, match, &AlertRule::name))
         return QString(ruleSelectorPrefix + match);
     // A key that happens to be spelled like a glob or a condition must not change what that filter means.
     const LockFilter filter = LockFilter::parse(match);

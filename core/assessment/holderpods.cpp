@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holderpods.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -31,7 +33,7 @@ bool nameClient(TracedClient& client, qint64 seenMs, const HostNames& names)
 {
     const QList<NamedPod> pods = names.podsAt(client.address);
     const QString current = names.nameOf(client.address);
-    const bool isPodName = std::ranges::any_of(pods, [&current](const NamedPod& pod) { return pod.name == current; });
+    const bool isPodName = containsBy(pods, current, &NamedPod::name);
     // A name from the operator's file wins over that of a pod.
     if (!current.isEmpty() && !isPodName)
         client.host = current;

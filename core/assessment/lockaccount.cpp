@@ -4,6 +4,7 @@
 #include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
+#include "base/lookup.h"
 #include "families/model/lockholders.h"
 #include "locks/expirykind.h"
 #include "locks/names/leadername.h"
@@ -325,8 +326,7 @@ void LockAccount::noteLeader(const LockEvent& event)
 
 const Totals* LockAccount::totalsOf(qint32 database, const QByteArray& key) const
 {
-    const auto found = m_groups.constFind(groupPlaceOf(database, key));
-    return found == m_groups.cend() ? nullptr : &*found;
+    return findValue(m_groups, groupPlaceOf(database, key));
 }
 
 QList<GroupSummary> LockAccount::groups(

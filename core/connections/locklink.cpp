@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/locklink.h"
 
+#include "base/lookup.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubetarget.h"
 
@@ -161,17 +162,14 @@ bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& 
 
 const SavedConnection* savedProductionFor(const QList<ConnectionSpec>& servers, const SavedConnections& book)
 {
-    const auto found = std::ranges::find_if(book.connections, [&servers](const SavedConnection& saved) {
+    return findWhere(book.connections, [&servers](const SavedConnection& saved) {
         return saved.environment == Environment::Production && shareServer(servers, saved.specs);
     });
-    return found == book.connections.end() ? nullptr : &*found;
 }
 
 const SavedConnection* savedFor(const LockLink& link, const SavedConnections& book)
 {
-    const auto found = std::ranges::find_if(
-        book.connections, [&link](const SavedConnection& saved) { return leadsTo(link, saved.specs); });
-    return found == book.connections.end() ? nullptr : &*found;
+    return findWhere(book.connections, [&link](const SavedConnection& saved) { return leadsTo(link, saved.specs); });
 }
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
 #include "base/files/versionedjson.h"
+#include "base/lookup.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
@@ -211,7 +212,7 @@ bool wantsOtherTls(const QJsonObject& object, const QList<ConnectionSpec>& specs
     for (const char* name : { "tls", "ssl" }) {
         const QJsonValue value = fieldOf(object, name);
         if (!value.isUndefined() && !value.isNull() && truthOf(value.toVariant().toString()).value_or(true)
-            && std::ranges::any_of(specs, [](const ConnectionSpec& spec) { return spec.link == LinkKind::Tcp; }))
+            && containsBy(specs, LinkKind::Tcp, &ConnectionSpec::link))
             return true;
     }
     return false;

@@ -5,6 +5,7 @@
 #include "base/async/objectthread.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
+#include "base/lookup.h"
 #include "base/platform/tuning.h"
 #include "locks/changes/deltaqueue.h"
 #include "memory/markfile.h"
@@ -323,11 +324,7 @@ void AlertWatch::previewSilence(const Silence& silence)
     });
 }
 
-const Notice* AlertWatch::find(const QString& id) const
-{
-    const auto found = std::ranges::find(m_notices, id, &Notice::id);
-    return found == m_notices.end() ? nullptr : &*found;
-}
+const Notice* AlertWatch::find(const QString& id) const { return findBy(m_notices, id, &Notice::id); }
 
 qsizetype AlertWatch::firingCount() const
 {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/doctorreport.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
+#include <functional>
 
 namespace lockscope {
 
@@ -56,8 +59,7 @@ QList<Capability> DoctorReport::lost() const
     QList<Capability> lost;
     for (const NodeCapabilities& node : nodes) {
         for (const Capability& capability : node.capabilities) {
-            const bool known = std::any_of(lost.cbegin(), lost.cend(),
-                [&capability](const Capability& other) { return other.name == capability.name; });
+            const bool known = containsBy(lost, capability.name, &Capability::name);
             if (capability.state == CapabilityState::Missing && capability.isNeeded && !known)
                 lost.append(capability);
         }
@@ -78,8 +80,7 @@ QList<Finding> mergedFindings(const QList<Finding>& findings)
         else
             same->nodes += finding.nodes;
     }
-    std::stable_sort(merged.begin(), merged.end(),
-        [](const Finding& first, const Finding& second) { return first.severity > second.severity; });
+    std::ranges::stable_sort(merged, std::greater(), &Finding::severity);
     return merged;
 }
 

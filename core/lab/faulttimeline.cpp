@@ -111,8 +111,7 @@ void FaultTimeline::begin(int fault, quint64 number)
 
 void FaultTimeline::end(int fault)
 {
-    const auto found = std::find_if(
-        m_active.begin(), m_active.end(), [fault](const Active& active) { return active.fault == fault; });
+    const auto found = std::ranges::find(m_active, fault, &Active::fault);
     if (found == m_active.end())
         return;
     const Active active = *found;

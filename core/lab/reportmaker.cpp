@@ -292,8 +292,7 @@ void ReportMaker::addHistory(StressReport& report, std::vector<LockOperation>& h
 
 void ReportMaker::cutLanes(StressReport& report) const
 {
-    std::sort(
-        report.lanes.begin(), report.lanes.end(), [](const LaneSpan& a, const LaneSpan& b) { return a.from < b.from; });
+    std::ranges::sort(report.lanes, {}, &LaneSpan::from);
     if (report.lanes.size() <= lanesInReport)
         return;
     auto last = report.lanes.end();

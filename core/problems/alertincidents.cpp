@@ -282,8 +282,7 @@ QList<RecordedIncident> AlertIncidents::mergedWith(QList<RecordedIncident> ofPro
     own.removeIf([&ofProblems](const RecordedIncident& alerted) { return addToProblems(ofProblems, alerted); });
 
     ofProblems += own;
-    std::stable_sort(ofProblems.begin(), ofProblems.end(),
-        [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
+    std::ranges::stable_sort(ofProblems, {}, &RecordedIncident::startedMs);
     return ofProblems;
 }
 

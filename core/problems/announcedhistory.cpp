@@ -135,8 +135,7 @@ void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>&
                 noteAnnouncedLock(incident, announcement, announcement.locks[i], incident.clockSetByMs);
         }
     }
-    std::stable_sort(incident.actions.begin(), incident.actions.end(),
-        [](const AuditEntry& one, const AuditEntry& other) { return one.atMs < other.atMs; });
+    std::ranges::stable_sort(incident.actions, {}, &AuditEntry::atMs);
 }
 
 QList<AuditEntry> announcedActionsOn(const QList<Announcement>& announcements, qint32 database, const QByteArray& key)

@@ -125,8 +125,7 @@ void IncidentSet::removeLast() { m_incidents.removeLast(); }
 QList<RecordedIncident> IncidentSet::sortedByStart() const
 {
     QList<RecordedIncident> sorted = m_incidents;
-    std::stable_sort(sorted.begin(), sorted.end(),
-        [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
+    std::ranges::stable_sort(sorted, {}, &RecordedIncident::startedMs);
     return sorted;
 }
 

@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
+#include "base/lookup.h"
 #include "families/separatelocks.h"
 #include "problems/incidentending.h"
 #include "problems/incidentset.h"
@@ -216,11 +217,10 @@ OpenIncident* IncidentTracker::find(const Problem& problem)
 
     ProblemIdentity identity = identityOfProblem(problem);
     identity.startedMs = 0; // an open entry continues, however long its problem was not confirmed
-    const auto found = std::ranges::find_if(m_open, [&](const OpenIncident& open) {
+    return findWhere(m_open, [&](const OpenIncident& open) {
         return open.incident.holds.isEmpty() && open.incident.kind == problem.kind
             && isSameProblem(identityOfIncident(open.incident), identity);
     });
-    return found == m_open.end() ? nullptr : &*found;
 }
 
 /// When many workers stop, their locks become problems one after another, and some expire before others are reported.
@@ -466,8 +466,7 @@ QList<RecordedIncident> IncidentTracker::incidents() const
     QList<RecordedIncident> all = m_ended.all();
     for (const OpenIncident& open : m_open)
         all.append(withNamedHolds(open.incident));
-    std::stable_sort(all.begin(), all.end(),
-        [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
+    std::ranges::stable_sort(all, {}, &RecordedIncident::startedMs);
     return all;
 }
 

@@ -2,6 +2,7 @@
 #include "recording/historytext.h"
 
 #include "base/durationtext.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "recording/recordedcoverage.h"
@@ -79,9 +80,7 @@ QString holderText(const HistoryHolder& holder)
 {
     if (holder.token == 0)
         return {};
-    const auto hasHint = [&holder](QByteArrayView name) {
-        return std::ranges::any_of(holder.owner, [name](const OwnerHint& hint) { return hint.name == name; });
-    };
+    const auto hasHint = [&holder](QByteArrayView name) { return containsBy(holder.owner, name, &OwnerHint::name); };
     const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
     if (hasHint("pid") || hasHint("thread") || hasHint("owner"))
         return known;

@@ -4,6 +4,7 @@
 #include "base/async/workahead.h"
 #include "base/diagnosis.h"
 #include "base/files/savefile.h"
+#include "base/lookup.h"
 #include "base/platform/filesystem.h"
 #include "recording/packedbytes.h"
 #include "recording/recordertroubles.h"
@@ -16,6 +17,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <functional>
 #include <limits>
 
 #include <fcntl.h>
@@ -410,7 +412,7 @@ Status SegmentWriter::shrink()
 {
     std::vector<Segment> newest(m_table.begin(), m_table.end());
     std::erase_if(newest, [](const Segment& segment) { return segment.isFree(); });
-    std::sort(newest.begin(), newest.end(), [](const Segment& a, const Segment& b) { return a.sequence > b.sequence; });
+    std::ranges::sort(newest, std::greater(), &Segment::sequence);
     SegmentWriter smaller(m_path + QStringLiteral(".part"), m_limits);
     QFile::remove(smaller.m_path);
     if (const Status opened = smaller.openFile(); !opened)
@@ -665,8 +667,7 @@ std::vector<Segment> SegmentReader::segments()
         return {};
     std::vector<Segment> segments = segmentsIn(QByteArrayView(head).sliced(headerBytes));
     std::erase_if(segments, [](const Segment& segment) { return segment.isFree(); });
-    std::sort(
-        segments.begin(), segments.end(), [](const Segment& a, const Segment& b) { return a.sequence < b.sequence; });
+    std::ranges::sort(segments, {}, &Segment::sequence);
     return isDamaged ? withDamagedSegments(segments, heartbeatSequenceIn(head)) : segments;
 }
 
@@ -694,8 +695,7 @@ bool SegmentReader::isInPlace() const
 bool SegmentReader::isStillThere(const Segment& segment)
 {
     const std::vector<Segment> now = segments();
-    return std::any_of(
-        now.begin(), now.end(), [&segment](const Segment& other) { return other.sequence == segment.sequence; });
+    return containsBy(now, segment.sequence, &Segment::sequence);
 }
 
 struct SegmentPlace::Unpacker {

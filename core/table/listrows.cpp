@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/listrows.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -214,8 +216,7 @@ const ExtraRow* ListRows::extraAt(qsizetype row) const
 {
     if (const qsizetype extra = row - m_sections.rowCount(); extra >= 0)
         return extra < m_extras.size() ? &m_extras.at(extra) : nullptr;
-    const auto tenant = m_tenants.constFind(row);
-    return tenant == m_tenants.cend() ? nullptr : &*tenant;
+    return findValue(m_tenants, row);
 }
 
 const LockRecord* ListRows::recordAt(qsizetype row) const

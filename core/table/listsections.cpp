@@ -2,6 +2,7 @@
 #include "table/listsections.h"
 
 #include "assessment/assessmenttext.h"
+#include "base/lookup.h"
 #include "families/model/ownerhints.h"
 #include "locks/evidence/processname.h"
 
@@ -173,8 +174,7 @@ const ListSection* ListSections::sectionAt(qsizetype row) const
 
 const ListSection* ListSections::sectionOf(const ListGroup& group) const
 {
-    const auto found = std::ranges::find(m_sections, group, &ListSection::group);
-    return found == m_sections.end() ? nullptr : &*found;
+    return findBy(m_sections, group, &ListSection::group);
 }
 
 qsizetype ListSections::lockAt(qsizetype row) const

@@ -263,7 +263,7 @@ void groupLocks(LockGroupJob& job)
     std::vector<GroupEntry> entries = gatherGroups(job, job.result.total);
     if (*job.cancelled)
         return;
-    std::sort(entries.begin(), entries.end(), [](const GroupEntry& a, const GroupEntry& b) { return a.path < b.path; });
+    std::ranges::sort(entries, {}, &GroupEntry::path);
     LockGroupCounts grouped;
     for (const GroupEntry& entry : entries)
         add(entry.depth > 0 ? grouped : job.result.ungrouped, entry);

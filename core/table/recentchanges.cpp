@@ -2,6 +2,7 @@
 #include "table/recentchanges.h"
 
 #include "base/heap.h"
+#include "base/lookup.h"
 
 #include <QCoreApplication>
 
@@ -90,11 +91,7 @@ void RecentChanges::noteForced(qint32 database, const QByteArray& key, SteadyTim
     m_forced.insert({ database, key }, at);
 }
 
-const LockEnding* RecentChanges::ending(quint32 slot) const
-{
-    const auto found = m_endings.find(slot);
-    return found == m_endings.end() ? nullptr : &found->second;
-}
+const LockEnding* RecentChanges::ending(quint32 slot) const { return findValue(m_endings, slot); }
 
 void RecentChanges::clear()
 {

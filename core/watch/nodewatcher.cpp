@@ -235,8 +235,7 @@ void NodeWatcher::handleFacts(const Result<ServerFacts>& facts)
         return;
     }
     const auto& troubles = facts->troubles;
-    const auto node = std::find_if(
-        troubles.begin(), troubles.end(), [](const Error& told) { return told.trouble == Trouble::ClusterNode; });
+    const auto node = std::ranges::find(troubles, Trouble::ClusterNode, &Error::trouble);
     if ((!m_options.leadsOn && !m_options.isQuorumMember) || node == troubles.end())
         return watchHere(*facts);
     Error part = *node;

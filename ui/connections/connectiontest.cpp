@@ -176,8 +176,7 @@ void ConnectionTest::refresh()
 void ConnectionTest::showFirstFault()
 {
     const QList<ProbeStep>& steps = m_probe->steps();
-    const auto fault = std::find_if(
-        steps.begin(), steps.end(), [](const ProbeStep& step) { return step.state == ProbeStep::State::Failed; });
+    const auto fault = std::ranges::find(steps, ProbeStep::State::Failed, &ProbeStep::state);
     const QString server = fault == steps.end() ? QString() : fault->server;
     for (int i = 0; i < m_steps->topLevelItemCount(); ++i) {
         if (server.isEmpty() || m_steps->topLevelItem(i)->text(StepColumn) == server) {

@@ -2,6 +2,7 @@
 #include "doctor/doctorpage.h"
 
 #include "base/files/savefile.h"
+#include "base/lookup.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
 #include "common/selectedperiod.h"
@@ -249,8 +250,7 @@ void DoctorPage::addCapabilities()
     bool lacksPermission = false;
     for (const NodeCapabilities& node : std::as_const(m_report->nodes)) {
         layout->addWidget(new CapabilityCard(node));
-        lacksPermission |= std::ranges::any_of(node.capabilities,
-            [](const Capability& capability) { return capability.state == CapabilityState::Missing; });
+        lacksPermission |= containsBy(node.capabilities, CapabilityState::Missing, &Capability::state);
     }
 
     auto* fold = new QToolButton;

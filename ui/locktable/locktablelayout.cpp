@@ -232,8 +232,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
     {
         const QScopedValueRollback changing(m_isChanging, true);
         showDropped();
-        std::sort(layout.columns.begin(), layout.columns.end(),
-            [](const SavedColumn& a, const SavedColumn& b) { return a.place < b.place; });
+        std::ranges::sort(layout.columns, {}, &SavedColumn::place);
         int place = 0;
         for (const SavedColumn& column : std::as_const(layout.columns)) {
             const int section = columnById(column.id);

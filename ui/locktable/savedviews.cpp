@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/savedviews.h"
 
+#include "base/lookup.h"
 #include "common/settings.h"
 
 #include <QJsonArray>
@@ -40,8 +41,7 @@ QList<SavedView> parse(const QByteArray& json)
 
 qsizetype indexOf(const QList<SavedView>& views, const QString& name)
 {
-    const auto found
-        = std::find_if(views.begin(), views.end(), [&](const SavedView& view) { return view.name == name; });
+    const auto found = std::ranges::find(views, name, &SavedView::name);
     return found == views.end() ? -1 : found - views.begin();
 }
 
@@ -64,8 +64,7 @@ QList<SavedView> SavedViews::own() const
 bool SavedViews::isUsable(const QString& name)
 {
     const QList<SavedView> ours = builtInViews();
-    return !name.trimmed().isEmpty() && name.size() <= maximumNameLength
-        && std::none_of(ours.begin(), ours.end(), [&](const SavedView& view) { return view.name == name; });
+    return !name.trimmed().isEmpty() && name.size() <= maximumNameLength && !containsBy(ours, name, &SavedView::name);
 }
 
 bool SavedViews::save(const SavedView& view)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/viewsmenu.h"
 
+#include "base/lookup.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/plaintip.h"
 
@@ -92,8 +93,7 @@ void ViewsMenu::askToSave(const SavedView& present)
     const auto check = [this, name, note, save] {
         const QString text = name->text().trimmed();
         const QList<SavedView> own = m_views.own();
-        const bool isTaken
-            = std::any_of(own.begin(), own.end(), [&](const SavedView& view) { return view.name == text; });
+        const bool isTaken = containsBy(own, text, &SavedView::name);
         const bool isFull = !isTaken && own.size() >= SavedViews::maximumCount;
         save->setEnabled(SavedViews::isUsable(text) && !isFull);
         note->setText(isTaken                           ? tr("A view with this name exists and will be replaced.")

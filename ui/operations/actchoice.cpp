@@ -144,8 +144,7 @@ void ActChoice::showClients(const QList<ClientSeen>& clients)
         m_clients->addItem(
             tr("%1 %2 \u2013 %3").arg(displayText(client.address), displayText(client.name, 40), client.why));
     // No other connection takes the place of the one that was shown: where it is gone, the operator chooses anew.
-    const auto same = std::find_if(
-        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_client; });
+    const auto same = std::ranges::find(clients, m_client, &ClientSeen::id);
     m_clients->setCurrentIndex(m_client == 0 ? 0 : same == clients.end() ? -1 : int(same - clients.begin()));
 }
 

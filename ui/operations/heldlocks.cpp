@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/heldlocks.h"
 #include "base/async/readyfuture.h"
+#include "base/lookup.h"
 
 #include <algorithm>
 
@@ -64,20 +65,11 @@ void HeldLocks::endTaking()
     concludeLeaving();
 }
 
-const HeldLock* HeldLocks::find(quint64 id) const
-{
-    const auto found
-        = std::find_if(m_locks.begin(), m_locks.end(), [id](const HeldLock& lock) { return lock.id == id; });
-    return found == m_locks.end() ? nullptr : &*found;
-}
+const HeldLock* HeldLocks::find(quint64 id) const { return findBy(m_locks, id, &HeldLock::id); }
 
 HeldLock* HeldLocks::entry(quint64 id) { return const_cast<HeldLock*>(find(id)); }
 
-qsizetype HeldLocks::heldCount() const
-{
-    return std::count_if(
-        m_locks.begin(), m_locks.end(), [](const HeldLock& lock) { return lock.state == HoldState::Held; });
-}
+qsizetype HeldLocks::heldCount() const { return std::ranges::count(m_locks, HoldState::Held, &HeldLock::state); }
 
 void HeldLocks::setRenews(quint64 id, bool renews)
 {

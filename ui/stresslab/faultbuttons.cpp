@@ -43,8 +43,7 @@ FaultButtons::FaultButtons(QWidget* parent)
 
 QPushButton* FaultButtons::button(const QByteArray& name) const
 {
-    const auto found = std::find_if(
-        m_choices.begin(), m_choices.end(), [&](const StressChoice& choice) { return choice.name == name; });
+    const auto found = std::ranges::find(m_choices, name, &StressChoice::name);
     return found == m_choices.end() ? nullptr : m_buttons.at(found - m_choices.begin());
 }
 

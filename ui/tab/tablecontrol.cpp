@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/tablecontrol.h"
 
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/session.h"
@@ -241,8 +242,7 @@ void TableControl::wireLooks()
             m_filterBar->setText(text);
         // A filter can name a holder, too.
         if (Presentation::isOn()
-            && std::ranges::any_of(parseFilterClauses(m_filterBar->text()),
-                [](const FilterClause& clause) { return clause.field == FilterField::Holder; })) {
+            && containsBy(parseFilterClauses(m_filterBar->text()), FilterField::Holder, &FilterClause::field)) {
             hidden = m_filterBar->text();
             m_filterBar->setText({});
         }

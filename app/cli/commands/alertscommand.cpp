@@ -168,8 +168,7 @@ Result<int> AlertsCommand::checkRules(Session& session) const
         session.complain(faultText(fault, path));
     if (!errors.isEmpty())
         return faultyRulesStatus;
-    const auto on = std::count_if(
-        contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
+    const auto on = std::ranges::count_if(contents->rules, &AlertRule::isOn);
     session.note(Cli::tr("%1 has no errors (enabled rules: %2, hooks: %3)")
                      .arg(path, QString::number(on), QString::number(contents->hooks.size())));
     return 0;

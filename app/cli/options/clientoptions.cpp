@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/options/clientoptions.h"
 
+#include "base/lookup.h"
 #include "cli/options/option.h"
 #include "cli/options/rawargument.h"
 #include "redis/addressparts.h"
@@ -64,9 +65,8 @@ TypedOption splitOption(const QString& argument)
 
 const ClientOptionHelp* findClientOption(const QString& name)
 {
-    const auto* const found = std::ranges::find_if(
+    return findWhere(
         clientOptionTable, [&name](const ClientOptionHelp& option) { return name == QLatin1StringView(option.name); });
-    return found == std::end(clientOptionTable) ? nullptr : found;
 }
 
 /// Reads one command line from left to right, so that no value is mistaken for an option.

@@ -497,7 +497,7 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
             : Cli::tr("%1: 1 lock (%2). The holder is not notified and keeps running.").arg(act, key);
     }
     const QList<ForceReleaseTarget> targets = review.targets();
-    if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
+    if (std::ranges::any_of(targets, &ForceReleaseTarget::isOneOfSeveral))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
     else if (targets.size() > review.targetCount())
         question += QLatin1Char(' ') + Cli::tr("Selected keys: %1.").arg(targets.size());

@@ -16,6 +16,7 @@
 #include "assessment/results/urgency.h"
 #include "assessment/thresholds.h"
 #include "base/errortext.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/separatelocks.h"
@@ -320,11 +321,10 @@ const Problem* problemOfSelection(std::span<const SharedLock> locks, const Probl
 
     const auto isSelected
         = [&selected](const SharedLock& lock) { return lock->id.isValid() && selected.contains(lock->id); };
-    const auto found = std::ranges::find_if(report->problems, [&](const Problem& problem) {
+    return findWhere(report->problems, [&](const Problem& problem) {
         return problem.isAboutCurrentHolds() && !problem.remembered && problem.locks.size() == locks.size()
             && std::ranges::all_of(problem.locks, isSelected);
     });
-    return found == report->problems.end() ? nullptr : &*found;
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "assessment/results/groupdoubts.h"
 #include "assessment/search/querymatcher.h"
 #include "assessment/thresholds.h"
+#include "base/lookup.h"
 #include "families/separatelocks.h"
 #include "locks/names/leadername.h"
 
@@ -283,7 +284,7 @@ const Problem* remarkOf(const ProblemReport& report, const GroupSummary& lead)
 {
     // Only its own entry says what a sleeper did.
     const bool isOtherWait = lead.lead.cause == LeadCause::WaitedWhileFree && lead.lead.usualMs == 0;
-    const auto found = std::ranges::find_if(report.problems, [&lead, isOtherWait](const Problem& problem) {
+    return findWhere(report.problems, [&lead, isOtherWait](const Problem& problem) {
         const bool isSameSubject = lead.lead.cause == LeadCause::Remark
             || (isOtherWait && problem.rule == Rule::WaitersOnFreeLock)
             || (isAboutOpenHolds(lead.lead.cause)
@@ -292,7 +293,6 @@ const Problem* remarkOf(const ProblemReport& report, const GroupSummary& lead)
             && (problem.database == lead.database || lead.pattern.isEmpty())
             && problem.keys.contains(lead.keys.value(0));
     });
-    return found == report.problems.end() ? nullptr : &*found;
 }
 
 } // namespace lockscope

@@ -45,11 +45,7 @@ QList<ConfLine<QByteArrayView>> readConfLines(QByteArrayView text, UnclosedHeade
     return lines;
 }
 
-void sortByLine(QList<ConfFault>& faults)
-{
-    std::stable_sort(
-        faults.begin(), faults.end(), [](const ConfFault& a, const ConfFault& b) { return a.line < b.line; });
-}
+void sortByLine(QList<ConfFault>& faults) { std::ranges::stable_sort(faults, {}, &ConfFault::line); }
 
 QString faultText(const ConfFault& fault, const QString& fileName)
 {

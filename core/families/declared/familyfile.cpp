@@ -122,8 +122,7 @@ void Parser::beginSection(QByteArrayView line)
     if (isGroup)
         return beginGroup(name);
     const bool isFamily = kind == QByteArrayView("family");
-    const auto same = std::find_if(m_contents.families.begin(), m_contents.families.end(),
-        [&](const FamilyDeclaration& family) { return family.name == name; });
+    const auto same = std::ranges::find(m_contents.families, name, &FamilyDeclaration::name);
     if (isFamily && same != m_contents.families.end())
         return addFault(m_line,
             FamilyFileText::tr("the family '%1' is already declared on line %2")

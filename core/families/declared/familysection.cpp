@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/declared/familysection.h"
+#include "base/lookup.h"
 #include "families/declared/familyfiletext.h"
 
 #include "base/config/conftext.h"
@@ -652,8 +653,7 @@ void FamilySection::finishFamily()
 void FamilySection::onlyFor(const char* entry, bool fits, const char* needs)
 {
     const int line = m_lines.value(entry);
-    const bool isFaulty = std::any_of(
-        m_faults.cbegin(), m_faults.cend(), [line](const FamilyFileFault& fault) { return fault.line == line; });
+    const bool isFaulty = containsBy(m_faults, line, &FamilyFileFault::line);
     if (line > 0 && !fits && !isFaulty)
         addFault(line,
             FamilyFileText::tr("'%1' can be used only with %2")

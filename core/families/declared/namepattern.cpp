@@ -181,8 +181,7 @@ void NamePattern::noteEnds()
 {
     const auto byteOf
         = [](const Element& element) { return element.kind == Kind::Byte ? int(quint8(element.byte)) : -1; };
-    const auto stars = std::count_if(
-        m_elements.begin(), m_elements.end(), [](const Element& element) { return element.kind == Kind::Star; });
+    const auto stars = std::ranges::count(m_elements, Kind::Star, &Element::kind);
     m_ends = { byteOf(m_elements.front()), byteOf(m_elements.back()), qsizetype(m_elements.size()) - stars };
 }
 
@@ -263,11 +262,7 @@ QByteArray NamePattern::glob() const
     return text;
 }
 
-int NamePattern::literalBytes() const
-{
-    return int(std::count_if(
-        m_elements.begin(), m_elements.end(), [](const Element& element) { return element.kind == Kind::Byte; }));
-}
+int NamePattern::literalBytes() const { return int(std::ranges::count(m_elements, Kind::Byte, &Element::kind)); }
 
 std::optional<NameTemplate> NameTemplate::parse(QByteArrayView text, const QList<QByteArray>& known, QString& fault)
 {

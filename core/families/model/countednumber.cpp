@@ -119,8 +119,7 @@ NameOfCount nameOfCount(QByteArrayView key)
     }
     if (hasWord(markWords, last))
         return { CountName::NotOne, amount };
-    const auto known = std::find_if(
-        std::begin(countWords), std::end(countWords), [&](const CountWord& count) { return last == count.word; });
+    const auto known = std::ranges::find(countWords, last, &CountWord::word);
     return known == std::end(countWords) ? NameOfCount() : NameOfCount { CountName::NotTimedOne, known->what };
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 
+#include "base/lookup.h"
 #include "base/text/letters.h"
 
 namespace lockscope {
@@ -60,9 +61,7 @@ bool isEpochMs(double score) { return score >= 1e12 && score < 1e13; }
 
 const KeyElement* findElement(const KeySample& sample, QByteArrayView name)
 {
-    const auto found = std::find_if(
-        sample.elements.begin(), sample.elements.end(), [&](const KeyElement& field) { return field.name == name; });
-    return found == sample.elements.end() ? nullptr : &*found;
+    return findBy(sample.elements, name, &KeyElement::name);
 }
 
 QByteArray withoutSuffix(const QByteArray& key, QByteArrayView suffix)
@@ -80,11 +79,7 @@ std::vector<LockHolder> membersBeforeDeadline(const KeySample& sample, LockMode 
     return holders;
 }
 
-void sortByToken(std::vector<LockHolder>& holders)
-{
-    std::sort(holders.begin(), holders.end(),
-        [](const LockHolder& one, const LockHolder& other) { return one.token < other.token; });
-}
+void sortByToken(std::vector<LockHolder>& holders) { std::ranges::sort(holders, {}, &LockHolder::token); }
 
 EventMeaning elementEventMeaning(QByteArrayView event)
 {

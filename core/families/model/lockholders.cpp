@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockholders.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -20,7 +22,7 @@ bool isPlainHolder(const LockHolder& holder, LockMode mode)
 
 bool hasHolder(const std::vector<LockHolder>& holders, const QByteArray& token)
 {
-    return std::any_of(holders.begin(), holders.end(), [&](const LockHolder& holder) { return holder.token == token; });
+    return containsBy(holders, token, &LockHolder::token);
 }
 
 template <typename Visitor> bool anyEarlierHolder(const LockRecord& record, const Visitor& visitor)

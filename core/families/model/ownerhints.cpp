@@ -2,6 +2,7 @@
 #include "families/model/ownerhints.h"
 
 #include "base/clock.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/bytetests.h"
@@ -118,8 +119,7 @@ QList<OwnerHint> fromJson(const QByteArray& token)
     const QJsonObject object = QJsonDocument::fromJson(token).object();
     for (const JsonField& known : jsonFields) {
         const QJsonValue value = object.value(QLatin1StringView(known.field));
-        const bool repeated
-            = std::any_of(hints.cbegin(), hints.cend(), [&](const OwnerHint& hint) { return hint.name == known.name; });
+        const bool repeated = containsBy(hints, known.name, &OwnerHint::name);
         if (repeated)
             continue;
         // In application data, `pid` is as often a product's or a parent's ID.
@@ -203,8 +203,7 @@ QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
 void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more)
 {
     for (const OwnerHint& hint : more) {
-        const bool known = std::any_of(
-            hints.cbegin(), hints.cend(), [&](const OwnerHint& other) { return other.name == hint.name; });
+        const bool known = containsBy(hints, hint.name, &OwnerHint::name);
         if (!known)
             hints.append(hint);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterpool.h"
 
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "lab/model/labtime.h"
 
@@ -128,8 +129,7 @@ bool AdapterPool::wasUnclaimed(quint32 key, qint64 since) const
     const qint64 disrupted = m_plan.disruptedUntil;
     if (disrupted >= 0 && disrupted >= since - m_plan.ttlNs - second)
         return false;
-    return m_releasedAt[key] < since
-        && std::none_of(m_clients.begin(), m_clients.end(), [key](const Client& other) { return other.claim == key; });
+    return m_releasedAt[key] < since && !containsBy(m_clients, key, &Client::claim);
 }
 
 } // namespace lockscope

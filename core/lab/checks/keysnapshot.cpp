@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/keysnapshot.h"
 
+#include "base/lookup.h"
 #include "lab/model/stresstext.h"
 
 #include <QSet>
@@ -144,10 +145,9 @@ bool KeySnapshot::isExtendedSince(const KeySnapshot& earlier, Milliseconds margi
 
 const SnapshotKey* KeySnapshot::find(const SnapshotKey& key) const
 {
-    const auto found = std::ranges::find_if(keys, [&key](const SnapshotKey& other) {
+    return findWhere(keys, [&key](const SnapshotKey& other) {
         return other.server == key.server && other.database == key.database && other.name == key.name;
     });
-    return found == keys.end() ? nullptr : &*found;
 }
 
 } // namespace lockscope

@@ -59,8 +59,7 @@ WorkerLinks::Links WorkerLinks::openLinks(const ConnectionSpec& door)
 // Any node of a cluster will do: they pass messages on to each other.
 void WorkerLinks::openSubscriber()
 {
-    const auto master = std::find_if(
-        m_routes.nodes.begin(), m_routes.nodes.end(), [](const LabRoutes::Node& node) { return node.isMaster; });
+    const auto master = std::ranges::find_if(m_routes.nodes, &LabRoutes::Node::isMaster);
     if (master == m_routes.nodes.end() || (m_subscriber && master->door == m_subscribedAt))
         return;
     retire(m_subscriber);

@@ -24,8 +24,7 @@ QString checkClientName(int client)
 
 int countChecks(const QList<LockCheck>& checks, CheckResult result)
 {
-    return int(std::count_if(
-        checks.begin(), checks.end(), [result](const LockCheck& check) { return check.result == result; }));
+    return int(std::ranges::count(checks, result, &LockCheck::result));
 }
 
 QList<LockCheck> worstChecksFirst(QList<LockCheck> checks)

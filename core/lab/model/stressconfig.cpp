@@ -30,8 +30,7 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
         (name == "at" ? spec.at : name == "for" ? spec.length : spec.every) = *time;
         return {};
     }
-    const auto known = std::find_if(facts.parameters.begin(), facts.parameters.end(),
-        [&](const FaultParameter& parameter) { return name == parameter.name; });
+    const auto known = std::ranges::find(facts.parameters, name, &FaultParameter::name);
     if (known == facts.parameters.end()) {
         QStringList names { QStringLiteral("at"), QStringLiteral("every") };
         if (!facts.isInstant)

@@ -2,6 +2,7 @@
 #include "lab/model/stressreport.h"
 
 #include "base/durationtext.h"
+#include "base/lookup.h"
 #include "base/text/plural.h"
 #include "lab/model/stresstext.h"
 
@@ -111,11 +112,10 @@ const LockCheck* StressReport::missingCheck() const
     if (!config.usesAdapter() || violationCount() > 0 || countChecks(checks, CheckResult::Failed) > 0)
         return nullptr;
 
-    const auto missing = std::ranges::find_if(checks, [](const LockCheck& check) {
+    return findWhere(checks, [](const LockCheck& check) {
         const bool isEssential = check.name == "exclusion" || check.name == "ttl" || check.name == "late_release";
         return isEssential && check.result == CheckResult::NotTested;
     });
-    return missing == checks.end() ? nullptr : &*missing;
 }
 
 QString StressReport::stallText() const

@@ -39,8 +39,7 @@ void writeEdnHistory(
         events.push_back({ operation.invoked, process, &operation, false });
         events.push_back({ isUnknown ? operation.invoked : operation.returned, process, &operation, true });
     }
-    std::stable_sort(
-        events.begin(), events.end(), [](const EdnEvent& a, const EdnEvent& b) { return a.time < b.time; });
+    std::ranges::stable_sort(events, {}, &EdnEvent::time);
     qint64 index = 0;
     for (const EdnEvent& event : events) {
         const LockOperation& operation = *event.operation;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/referee/keyhistory.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -73,9 +75,7 @@ bool KeyHistory::answer(quint32 operation, qint64 now)
 
 const KeyHistory::Holder* KeyHistory::find(const State& state, quint64 grant)
 {
-    const auto found = std::find_if(
-        state.holders.begin(), state.holders.end(), [grant](const Holder& holder) { return holder.grant == grant; });
-    return found == state.holders.end() ? nullptr : &*found;
+    return findBy(state.holders, grant, &Holder::grant);
 }
 
 bool KeyHistory::isDone(const State& state, quint32 operation) const
@@ -155,8 +155,7 @@ void KeyHistory::noteRefusals(State& state) const
 void KeyHistory::add(std::vector<State>& states, State state)
 {
     std::sort(state.done.begin(), state.done.end());
-    std::sort(
-        state.holders.begin(), state.holders.end(), [](const Holder& a, const Holder& b) { return a.grant < b.grant; });
+    std::ranges::sort(state.holders, {}, &Holder::grant);
     if (std::find(states.begin(), states.end(), state) == states.end())
         states.push_back(std::move(state));
 }

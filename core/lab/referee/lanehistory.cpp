@@ -57,7 +57,7 @@ LaneScene LaneHistory::cut(const Violation& violation) const
     std::stable_sort(
         inside.begin(), inside.end(), [&](const LaneSpan& a, const LaneSpan& b) { return distance(a) < distance(b); });
     inside.resize(std::min(inside.size(), mostInScene));
-    std::sort(inside.begin(), inside.end(), [](const LaneSpan& a, const LaneSpan& b) { return a.from < b.from; });
+    std::ranges::sort(inside, {}, &LaneSpan::from);
     inside.shrink_to_fit();
     return std::make_shared<const std::vector<LaneSpan>>(std::move(inside));
 }

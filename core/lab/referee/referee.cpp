@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/referee/referee.h"
+#include "base/lookup.h"
 #include "lab/model/labtime.h"
 
 #include <algorithm>
@@ -36,9 +37,8 @@ qint64 Referee::fenceSeen(quint32 key)
 
 Referee::Inside* Referee::find(KeyState& key, quint32 client, quint32 section)
 {
-    const auto found = std::find_if(key.inside.begin(), key.inside.end(),
+    return findWhere(key.inside,
         [&](const Inside& entry) { return entry.start.client == client && entry.start.section == section; });
-    return found == key.inside.end() ? nullptr : &*found;
 }
 
 bool Referee::excludes(const KeyState& key, const SectionStart& start) const

@@ -137,7 +137,7 @@ StressVerdict ComparedStrategy::verdict() const
         return StressVerdict::Violated;
     if (std::ranges::any_of(runs, &RunFigures::hasStalled))
         return StressVerdict::Stalled;
-    const bool isTested = std::all_of(runs.begin(), runs.end(), [](const RunFigures& run) { return run.isTested; });
+    const bool isTested = std::ranges::all_of(runs, &RunFigures::isTested);
     return isTested && !runs.empty() ? StressVerdict::Held : StressVerdict::NotTested;
 }
 

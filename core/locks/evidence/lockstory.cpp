@@ -152,8 +152,7 @@ QLatin1StringView storyStepName(StoryStep step)
 
 void orderStory(LockStory& story, qsizetype most)
 {
-    std::stable_sort(
-        story.begin(), story.end(), [](const StoryEvent& one, const StoryEvent& next) { return one.atMs < next.atMs; });
+    std::ranges::stable_sort(story, {}, &StoryEvent::atMs);
     story.remove(0, std::max<qsizetype>(story.size() - most, 0));
 }
 

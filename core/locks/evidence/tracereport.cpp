@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/evidence/tracereport.h"
 
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "locks/evidence/processname.h"
 #include "locks/evidence/unseenrelease.h"
@@ -179,9 +180,7 @@ bool TraceReport::hasWarnings() const
 
 const TracedLock* TraceReport::find(qint32 database, const QByteArray& key) const
 {
-    const auto found = std::ranges::find_if(
-        locks, [&](const TracedLock& lock) { return lock.database == database && lock.key == key; });
-    return found == locks.end() ? nullptr : &*found;
+    return findWhere(locks, [&](const TracedLock& lock) { return lock.database == database && lock.key == key; });
 }
 
 QList<BlockingRow> blockingTree(const TraceReport& report) { return BlockingTreeBuilder(report).rows(); }

@@ -2,6 +2,7 @@
 #include "locks/status/coverage.h"
 
 #include "base/errortext.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "locks/status/watchstatus.h"
@@ -143,8 +144,7 @@ bool Coverage::isComplete() const
 
 bool Coverage::has(BlindSpot::Kind kind) const
 {
-    return (kind == BlindSpot::Kind::NotAssessed && !m_isAssessed)
-        || std::ranges::any_of(m_spots, [kind](const BlindSpot& spot) { return spot.kind == kind; });
+    return (kind == BlindSpot::Kind::NotAssessed && !m_isAssessed) || containsBy(m_spots, kind, &BlindSpot::kind);
 }
 
 QList<BlindSpot> Coverage::blindSpots() const

@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/diagnosis.h"
+#include "base/lookup.h"
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
 #include "locks/status/serveridentity.h"
@@ -191,10 +192,7 @@ struct WatchStatus : ServerStatus {
 
     /// `host:port` or socket path of a node; empty if there is none of that index.
     [[nodiscard]] QString nodeName(quint16 node) const { return node < nodes.size() ? nodes.at(node).name : QString(); }
-    [[nodiscard]] qsizetype memberCount() const
-    {
-        return std::count_if(nodes.begin(), nodes.end(), [](const NodeStatus& node) { return node.isMember; });
-    }
+    [[nodiscard]] qsizetype memberCount() const { return std::ranges::count_if(nodes, &NodeStatus::isMember); }
     [[nodiscard]] qsizetype membersUp() const
     {
         return std::count_if(
@@ -205,9 +203,7 @@ struct WatchStatus : ServerStatus {
     /// What hides locks, if anything does: a replica without its data, one node of a cluster…
     [[nodiscard]] const Error* hidingTrouble() const
     {
-        const auto found = std::find_if(
-            troubles.begin(), troubles.end(), [](const Error& trouble) { return hidesLocks(troubleOf(trouble)); });
-        return found == troubles.end() ? nullptr : &*found;
+        return findWhere(troubles, [](const Error& trouble) { return hidesLocks(troubleOf(trouble)); });
     }
     /// False until the first connection stood: then nothing was lost, it was never there.
     [[nodiscard]] bool wasReached() const { return gapSinceMs > 0 || !serverVersion.isEmpty(); }

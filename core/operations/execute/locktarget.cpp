@@ -133,8 +133,7 @@ LockTarget::~LockTarget()
 
 Connection& LockTarget::anyMaster() const
 {
-    const auto up
-        = std::find_if(m_masters.begin(), m_masters.end(), [](const Connection* master) { return master->isReady(); });
+    const auto up = std::ranges::find_if(m_masters, &Connection::isReady);
     return up == m_masters.end() ? *m_masters.first() : **up;
 }
 

@@ -98,8 +98,7 @@ NodeLook lookOf(const QString& node, const Result<LockInspection>& seen)
 
 qsizetype countOf(const QList<NodeRelease>& nodes, ReleaseOutcome outcome)
 {
-    return std::count_if(
-        nodes.begin(), nodes.end(), [outcome](const NodeRelease& node) { return node.outcome == outcome; });
+    return std::ranges::count(nodes, outcome, &NodeRelease::outcome);
 }
 
 ReleaseOutcome actVerdict(const QList<NodeRelease>& nodes)
@@ -124,8 +123,7 @@ ReleaseOutcome actVerdict(const QList<NodeRelease>& nodes)
 
 qsizetype votesFor(const std::vector<RoundAnswer>& answers, NodeVote vote)
 {
-    return std::count_if(
-        answers.begin(), answers.end(), [vote](const RoundAnswer& answer) { return answer.vote == vote; });
+    return std::ranges::count(answers, vote, &RoundAnswer::vote);
 }
 
 QList<NodeAnswer> nodeAnswers(const QStringList& nodes, const std::vector<RoundAnswer>& answers, SteadyTime validUntil)

@@ -68,8 +68,7 @@ LockInspection describeHolder(LockInspection lock, const QByteArray& token)
         lock.heldMs = -1;
     lock.token = token;
     lock.owner = PublicToken(lock.family, lock.key, token).ownerHints();
-    const auto holder = std::find_if(
-        lock.holders.begin(), lock.holders.end(), [&token](const LockHolder& one) { return one.token == token; });
+    const auto holder = std::ranges::find(lock.holders, token, &LockHolder::token);
     if (holder == lock.holders.end())
         return lock;
     lock.mode = holder->mode;

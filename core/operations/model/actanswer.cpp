@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/actanswer.h"
 
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "operations/model/operationtext.h"
 #include "redis/scriptprobe.h"
@@ -137,9 +138,7 @@ const LockFamily& actingFamily(const FamilyRegistry& registry, FamilyId family)
 
 bool isHeldWith(const LockInspection& seen, const QByteArray& token)
 {
-    return (seen.holders.empty() && seen.token == token)
-        || std::any_of(seen.holders.begin(), seen.holders.end(),
-            [&token](const LockHolder& holder) { return holder.token == token; });
+    return (seen.holders.empty() && seen.token == token) || containsBy(seen.holders, token, &LockHolder::token);
 }
 
 Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)

@@ -17,8 +17,7 @@ ForceReleaseResult summedUp(const QList<ForceReleaseResult>& results)
 {
     for (const ReleaseOutcome outcome : { ReleaseOutcome::OutcomeUnknown, ReleaseOutcome::Refused,
              ReleaseOutcome::NotSent, ReleaseOutcome::Released }) {
-        const auto found = std::find_if(results.begin(), results.end(),
-            [outcome](const ForceReleaseResult& result) { return result.outcome == outcome; });
+        const auto found = std::ranges::find(results, outcome, &ForceReleaseResult::outcome);
         if (found != results.end())
             return *found;
     }

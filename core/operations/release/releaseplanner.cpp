@@ -2,6 +2,7 @@
 #include "operations/release/releaseplanner.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
@@ -181,8 +182,7 @@ void ReleasePlanner::setAct(const ReleaseAct& act)
 
 void ReleasePlanner::confirmClient(const QList<ClientSeen>& clients)
 {
-    const auto chosen = std::find_if(
-        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
+    const auto chosen = std::ranges::find(clients, m_act.client.id, &ClientSeen::id);
     m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
 }
 
@@ -216,8 +216,7 @@ const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candida
 {
     if (candidate.impact)
         return &*candidate.impact;
-    const auto facts = m_serverFacts.constFind(int(candidate.family()));
-    return facts == m_serverFacts.cend() ? nullptr : &*facts;
+    return findValue(m_serverFacts, int(candidate.family()));
 }
 
 std::optional<Error> ReleasePlanner::obstacleFor(const ReleaseCandidate& candidate, LockAct act) const

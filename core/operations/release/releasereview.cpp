@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releasereview.h"
 
+#include "base/lookup.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
@@ -142,8 +143,7 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
 
 bool ReleaseReview::allLooked() const
 {
-    return std::none_of(m_candidates.begin(), m_candidates.end(),
-        [](const ReleaseCandidate& candidate) { return candidate.look == ReleaseCandidate::Look::Pending; });
+    return !containsBy(m_candidates, ReleaseCandidate::Look::Pending, &ReleaseCandidate::look);
 }
 
 bool ReleaseReview::finished() const

@@ -75,8 +75,7 @@ bool haveBeenReplaced(const QList<AuditServer>& then, const QList<ServerIdentity
 {
     qsizetype others = 0;
     for (const ServerIdentity& server : now) {
-        const auto former = std::find_if(
-            then.begin(), then.end(), [&server](const AuditServer& one) { return one.node == server.node; });
+        const auto former = std::ranges::find(then, server.node, &AuditServer::node);
         others += former != then.end() && !hasReceivedAction(*former, server);
     }
     return others > 0 && others >= quorumOf(then.size());

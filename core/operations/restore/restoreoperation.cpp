@@ -30,10 +30,8 @@ QLatin1StringView restoreOutcomeName(RestoreOutcome outcome)
 
 RestoreOutcome restoreVerdict(const QList<NodeRestore>& nodes, qsizetype masters)
 {
-    const auto count = [&nodes](RestoreOutcome outcome) {
-        return std::count_if(
-            nodes.begin(), nodes.end(), [outcome](const NodeRestore& node) { return node.outcome == outcome; });
-    };
+    const auto count
+        = [&nodes](RestoreOutcome outcome) { return std::ranges::count(nodes, outcome, &NodeRestore::outcome); };
     const auto quorum
         = std::min<qsizetype>(quorumOf(std::max(masters, nodes.size())), std::max<qsizetype>(nodes.size(), 1));
     for (const RestoreOutcome done : { RestoreOutcome::Restored, RestoreOutcome::Possible }) {

@@ -54,8 +54,7 @@ void AnnouncementWriter::load()
         ids.insert(one.id);
     m_announcements.removeIf([&ids](const Announcement& one) { return ids.contains(one.id); });
     m_announcements += earlier;
-    std::stable_sort(m_announcements.begin(), m_announcements.end(),
-        [](const Announcement& one, const Announcement& other) { return one.receivedMs < other.receivedMs; });
+    std::ranges::stable_sort(m_announcements, {}, &Announcement::receivedMs);
 }
 
 /// `before`: the list before some announcements were removed from it.

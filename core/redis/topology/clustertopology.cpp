@@ -80,8 +80,7 @@ Endpoint listedEndpoint(const QByteArray& place, bool byName, const Endpoint& as
 
 int indexOfId(const TopologyMap& map, const QByteArray& id)
 {
-    const auto master = std::find_if(
-        map.masters.begin(), map.masters.end(), [&id](const MasterNode& candidate) { return candidate.id == id; });
+    const auto master = std::ranges::find(map.masters, id, &MasterNode::id);
     return master == map.masters.end() ? -1 : int(master - map.masters.begin());
 }
 
@@ -112,7 +111,7 @@ QList<MasterNode> mastersWithoutSlots(
         if (endpoint.port != 0)
             result += MasterNode { memberSpec(other, endpoint), id };
     }
-    std::sort(result.begin(), result.end(), [](const MasterNode& a, const MasterNode& b) { return a.id < b.id; });
+    std::ranges::sort(result, {}, &MasterNode::id);
     return result;
 }
 

@@ -648,8 +648,7 @@ void ChronicleWriter::tellLatestHold()
         const auto& holds = m_sources.history->intervals;
         m_result.sentence = ChronicleText::tr("Recorded holds: %L1. Expired: %L2.")
                                 .arg(holds.size())
-                                .arg(std::count_if(holds.begin(), holds.end(),
-                                    [](const HeldInterval& held) { return held.ended == HoldEnd::Expired; }))
+                                .arg(std::ranges::count(holds, HoldEnd::Expired, &HeldInterval::ended))
             + (m_focusMs != 0 && m_focusMs < m_result.story.value(0).atMs ? QString()
                                                                           : QString(u' ' + m_result.sentence));
     }

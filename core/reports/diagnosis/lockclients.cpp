@@ -15,6 +15,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <functional>
 
 namespace lockscope {
 
@@ -267,8 +268,7 @@ ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, Clien
             list.rows += holderRowOf(name, lane.holds, lane.medianMs, lane.heldMs, allHeldMs);
         }
     }
-    std::stable_sort(list.rows.begin(), list.rows.end(),
-        [](const ClientRow& one, const ClientRow& other) { return one.heldShare > other.heldShare; });
+    std::ranges::stable_sort(list.rows, std::greater(), &ClientRow::heldShare);
 
     if (unnamed > 0)
         list.notes += LockClientsText::tr("Holds of other or unknown clients: %1.").arg(QLocale().toString(unnamed));

@@ -5,6 +5,7 @@
 #include "assessment/problemtext.h"
 #include "assessment/storytext.h"
 #include "base/durationtext.h"
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "problems/incidentstate.h"
@@ -37,13 +38,12 @@ QString pastKeyText(const QByteArray& key, qint32 database)
 /// The action that ended the hold; null if none is known.
 const AuditEntry* endingActionOf(const RecordedIncident& incident, const IncidentHold& hold)
 {
-    const auto found = std::ranges::find_if(incident.actions, [&hold](const AuditEntry& entry) {
+    return findWhere(incident.actions, [&hold](const AuditEntry& entry) {
         const bool hasEnded = entry.action == QLatin1StringView(auditaction::takeOver) ? entry.outcome == u"done"
                                                                                        : entry.outcome == u"released";
         return hasEnded && entry.key == hold.key && hold.forcedBy == QString(entry.osUser + u'@' + entry.host)
             && (entry.tokenFingerprint.isEmpty() || entry.tokenFingerprint == hold.fingerprint);
     });
-    return found == incident.actions.end() ? nullptr : &*found;
 }
 
 bool isTakeOverEntry(const AuditEntry* entry)

@@ -27,7 +27,7 @@ QList<OwnerHint> hintsOfParty(QList<OwnerHint> hints, const QByteArrayList& name
 
 QString partyHintValue(const QList<OwnerHint>& hints, QByteArrayView name)
 {
-    const auto found = std::ranges::find_if(hints, [name](const OwnerHint& hint) { return hint.name == name; });
+    const auto found = std::ranges::find(hints, name, &OwnerHint::name);
     return found == hints.end() ? QString() : found->value;
 }
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/facts/factsheet.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
 
 const FactSheet* findFactSheet(const QList<FactSheet>& sheets, qint32 database, const QByteArray& key)
 {
-    const auto found = std::ranges::find_if(
-        sheets, [&](const FactSheet& sheet) { return sheet.database == database && sheet.key == key; });
-    return found == sheets.end() ? nullptr : &*found;
+    return findWhere(sheets, [&](const FactSheet& sheet) { return sheet.database == database && sheet.key == key; });
 }
 
 FactSheet anonymousFacts(FactSheet sheet)

@@ -2,6 +2,7 @@
 #include "trace/analysis/locksummary.h"
 
 #include "assessment/thresholds.h"
+#include "base/lookup.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
 #include "locks/names/namewords.h"
@@ -431,8 +432,7 @@ void NodeSummarizer::addToGroup(TracedLockSummary& summary)
 
 const TracedKey* NodeSummarizer::wholeKeyOf(const TracedKey& member) const
 {
-    const auto found = m_node.keys().all().find(traceKeyId(member.database, traceView(member.key)));
-    return found == m_node.keys().all().end() ? nullptr : &found->second;
+    return findValue(m_node.keys().all(), traceKeyId(member.database, traceView(member.key)));
 }
 
 FamilyMatch NodeSummarizer::guessFamily(const TracedKey& key) const

@@ -2,6 +2,7 @@
 #include "trace/analysis/traceanalysis.h"
 
 #include "assessment/ledger/secrettokenid.h"
+#include "base/lookup.h"
 #include "families/model/bytetests.h"
 #include "families/publictoken.h"
 #include "trace/analysis/blockedholders.h"
@@ -257,8 +258,7 @@ bool mayHavePatternWaiters(const TracedLocks& locks)
         if (!release || family.waiters(lock.key).kind != WaiterSource::Kind::None)
             return false;
         if (!release->isSharedForm)
-            return std::ranges::any_of(
-                release->wakeUps, [](const WakeUp& wakeUp) { return wakeUp.kind == WakeUp::Kind::Publish; });
+            return containsBy(release->wakeUps, WakeUp::Kind::Publish, &WakeUp::kind);
         if (!sleepers.contains(&node))
             sleepers[&node] = databasesWithSleepers(node);
         // No library that sleeps on a channel stores a number in a string.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/holdexcerpts.h"
 
+#include "base/lookup.h"
 #include "families/lockrole.h"
 
 #include <algorithm>
@@ -19,9 +20,8 @@ const TracedLock* tracedLockOfExcerpt(const ExcerptSources& sources)
     if (const TracedLock* lock = sources.report.find(sources.database, sources.key))
         return lock;
     const QList<TracedLock>& stalled = sources.report.stalledKeys;
-    const auto found = std::ranges::find_if(
+    return findWhere(
         stalled, [&](const TracedLock& lock) { return lock.database == sources.database && lock.key == sources.key; });
-    return found == stalled.end() ? nullptr : &*found;
 }
 
 /// Lockscope's first reads can precede the list that identifies its connections.

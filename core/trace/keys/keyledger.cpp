@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/keys/keyledger.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -233,11 +235,10 @@ void KeyLedger::settlePresumedRefusals(bool isFree)
 
 TracedHold* KeyLedger::holdOf(const LockEffect& effect, const TokenFacts& token)
 {
-    const auto found = std::ranges::find_if(m_holds, [&](const TracedHold& hold) {
+    return findWhere(m_holds, [&](const TracedHold& hold) {
         return hold.token.id == token.id
             || std::ranges::find(effect.argumentIds, hold.token.id) != effect.argumentIds.end();
     });
-    return found == m_holds.end() ? nullptr : &*found;
 }
 
 void KeyLedger::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const

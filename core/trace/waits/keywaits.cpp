@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/waits/keywaits.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
 #include <unordered_set>
 
@@ -268,11 +270,7 @@ void KeyWaits::addOpenWaits(KeyTally& copy, qint64 nowUs, std::span<const Traced
     }
 }
 
-const TokenTrail* KeyWaits::trail(quint64 tokenId) const
-{
-    const auto found = m_trails.find(tokenId);
-    return found == m_trails.end() ? nullptr : &found->second;
-}
+const TokenTrail* KeyWaits::trail(quint64 tokenId) const { return findValue(m_trails, tokenId); }
 
 bool KeyWaits::takePossibleAcquisition(quint64 tokenId)
 {

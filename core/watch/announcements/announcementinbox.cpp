@@ -117,8 +117,7 @@ void AnnouncementInbox::acceptSurplusOfEndings(qint64 nowMs)
             accept(surplus.message, surplus.receivedMs);
         }
     }
-    std::stable_sort(m_news.received.begin(), m_news.received.end(),
-        [](const Announcement& one, const Announcement& other) { return one.receivedMs < other.receivedMs; });
+    std::ranges::stable_sort(m_news.received, {}, &Announcement::receivedMs);
 }
 
 void AnnouncementInbox::accept(QByteArrayView message, qint64 receivedMs)

@@ -55,8 +55,7 @@ void addReport(DiscoveryReport& sum, const DiscoveryReport& report)
     mergeStatus(sum.server, { sum.server, report.server });
     sum.server.completeness.passTime = took; // one after the other
     for (const NodeStatus& node : report.server.nodes) {
-        const auto known = std::find_if(sum.server.nodes.begin(), sum.server.nodes.end(),
-            [&node](const NodeStatus& other) { return other.name == node.name; });
+        const auto known = std::ranges::find(sum.server.nodes, node.name, &NodeStatus::name);
         if (known == sum.server.nodes.end())
             sum.server.nodes.append(node);
         else

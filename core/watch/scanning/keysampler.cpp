@@ -141,7 +141,7 @@ std::vector<QByteArray> KeySampler::takeSmallGroups()
         if (entry.second.seen <= smallGroup && !entry.second.kept.empty())
             small.push_back(&entry.second);
     }
-    std::sort(small.begin(), small.end(), [](const Group* a, const Group* b) { return a->skipped < b->skipped; });
+    std::ranges::sort(small, {}, &Group::skipped);
     std::vector<QByteArray> keys;
     for (Group* group : small) {
         if (keys.size() + group->skipped > mostSmallGroupKeys)
