@@ -15,6 +15,7 @@
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
+#include "base/projection.h"
 #include "families/publictoken.h"
 #include "locks/evidence/contention.h"
 #include "locks/status/serverlineage.h"
@@ -106,9 +107,7 @@ void EvidenceLedger::stampServers(Tracked& entry) const
 
 void EvidenceLedger::takeStatus(WatchStatus& status)
 {
-    QList<ServerIdentity> servers;
-    for (const NodeStatus& node : std::as_const(status.nodes))
-        servers.append(node.identity);
+    const auto servers = mapTo<QList<ServerIdentity>>(status.nodes, &NodeStatus::identity);
     setServers(servers);
     status.isEvidenceCapped = m_clock.now() < m_fullUntil;
 }

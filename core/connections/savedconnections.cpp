@@ -5,6 +5,7 @@
 #include "base/files/textfile.h"
 #include "base/files/versionedjson.h"
 #include "base/lookup.h"
+#include "base/projection.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
@@ -180,10 +181,7 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
     static const QStringList known = [&fields] {
-        QStringList names;
-        for (const char* field : fields)
-            names.append(bareName(QString::fromLatin1(field)));
-        return names;
+        return mapTo<QStringList>(fields, [](const char* field) { return bareName(QString::fromLatin1(field)); });
     }();
     bool isGuarded = false;
     for (const QString& key : object.keys()) {
@@ -342,9 +340,7 @@ QJsonObject toJson(const SavedConnection& connection)
         object.insert(QStringLiteral("sentinel_password"), QString(passwordSourceName(PasswordSource::Keychain)));
     if (const QString databases = connection.databases.text(); !databases.isEmpty())
         object.insert(QStringLiteral("databases"), databases);
-    QJsonArray patterns;
-    for (const QByteArray& pattern : connection.matches)
-        patterns.append(typedPattern(pattern));
+    const auto patterns = mapTo<QJsonArray>(connection.matches, typedPattern);
     if (!patterns.isEmpty())
         object.insert(QStringLiteral("match"), patterns);
     if (connection.listen != ListenChoice::Auto)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/restorebatch.h"
 
+#include "base/projection.h"
 #include "base/text/plural.h"
 #include "deployment/deployment.h"
 #include "operations/model/restorable.h"
@@ -191,10 +192,7 @@ QByteArrayList RestoreBatch::keysBeingRestored() const
 {
     if (m_step != Step::Sending)
         return {};
-    QByteArrayList keys;
-    for (const qsizetype index : m_part)
-        keys.append(m_items.at(index).lock.key);
-    return keys;
+    return mapTo<QByteArrayList>(m_part, [&](qsizetype index) { return m_items.at(index).lock.key; });
 }
 
 QString RestoreBatch::summary() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/declared/declaredfamily.h"
 #include "families/declared/familyfile.h"
@@ -524,10 +525,7 @@ bool FamilyRegistry::isReserved(const QByteArray& name) const
 
 QList<QByteArray> FamilyRegistry::names() const
 {
-    QList<QByteArray> result;
-    for (const FamilyId id : ids())
-        result.append(QByteArray(name(id).data(), name(id).size()));
-    return result;
+    return mapTo<QList<QByteArray>>(ids(), [&](FamilyId id) { return QByteArray(name(id).data(), name(id).size()); });
 }
 
 std::vector<FamilyId> FamilyRegistry::ids() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressrun.h"
 
+#include "base/projection.h"
 #include "lab/model/fault.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
@@ -29,10 +30,8 @@ StressChoice strategyChoice(const StrategyFacts& facts)
 
 QList<StressChoice> stressStrategies()
 {
-    QList<StressChoice> choices;
-    for (const auto& strategy : strategies())
-        choices.append(strategyChoice(strategy->facts()));
-    return choices;
+    return mapTo<QList<StressChoice>>(
+        strategies(), [](const auto& strategy) { return strategyChoice(strategy->facts()); });
 }
 
 StressChoice stressAdapterChoice() { return strategyChoice(findStrategy(adapterStrategyName)->facts()); }

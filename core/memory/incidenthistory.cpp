@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
+#include "base/projection.h"
 #include "memory/auditbook.h"
 #include "memory/leadfile.h"
 #include "memory/othernames.h"
@@ -99,9 +100,7 @@ bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& inciden
 /// A force-release usually ends its incident, so its undo comes too late for isActionOfIncident().
 void addLaterRestores(RecordedIncident& incident, const QList<AuditEntry>& entries)
 {
-    QSet<qint64> missing;
-    for (const AuditEntry& action : std::as_const(incident.actions))
-        missing.insert(action.restoredBy);
+    auto missing = mapTo<QSet<qint64>>(incident.actions, &AuditEntry::restoredBy);
     for (const AuditEntry& action : std::as_const(incident.actions))
         missing.remove(action.id);
 

@@ -5,6 +5,7 @@
 #include "base/files/textfile.h"
 #include "base/files/versionedjson.h"
 #include "base/platform/hostsystem.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "redis/kube/kubetarget.h"
 
@@ -167,9 +168,7 @@ Status MarkFile::update(const QString& server, qint32 database, const QByteArray
     if (marked.entry != KeyMarks::Entry())
         keys->append(marked);
     dropOldTaken(*keys);
-    QJsonArray list;
-    for (const MarkedKey& entry : std::as_const(*keys))
-        list.append(jsonOf(entry));
+    auto list = mapTo<QJsonArray>(*keys, jsonOf);
     const QJsonObject root { { QStringLiteral("version"), markVersion }, { QStringLiteral("marks"), list } };
     return saveFile(m_path, QJsonDocument(root).toJson());
 }

@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/ownlocks.h"
 #include "operations/execute/askflow.h"
@@ -608,9 +609,7 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
             return;
         if (!servers || m_router.isStopping())
             return batch->refuse(servers ? makeError(ErrorKind::Cancelled) : servers.error());
-        QStringList names;
-        for (const ServerIdentity& server : *servers)
-            names.append(server.node);
+        const auto names = mapTo<QStringList>(*servers, &ServerIdentity::node);
         batch->setPlace(auditPlaceOf(names), m_gate->environment(), *servers);
     };
     batch->start();
@@ -697,9 +696,7 @@ void OperationService::arm(const ArmRequest& request, Completion<WriteAccess> co
 {
     if (request.reason.trimmed().isEmpty())
         return completion.finish(fail(ErrorKind::Usage, OperationText::tr("enabling writes requires a reason")));
-    QStringList servers;
-    for (const MasterNode& master : m_router.map().masters)
-        servers.append(master.name());
+    const auto servers = mapTo<QStringList>(m_router.map().masters, &MasterNode::name);
     const ActContext place = auditPlaceOf(servers);
     AuditIntent intent;
     intent.redisUser = place.redisUser;

@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
+#include "base/projection.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -153,10 +154,7 @@ struct IncidentEncoder {
     }
     template <typename T> static QJsonValue of(const QList<T>& items)
     {
-        QJsonArray array;
-        for (const T& item : items)
-            array.append(of(item));
-        return array;
+        return mapTo<QJsonArray>(items, [&](const T& item) { return of(item); });
     }
     template <typename T> static QJsonValue of(const T& value)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recording.h"
 
+#include "base/projection.h"
 #include "families/familyregistry.h"
 
 #include <algorithm>
@@ -212,13 +213,7 @@ bool Recording::continuesAfter(const Range& range, const Place& place)
     return place.wasGood && (place.knownUntilMs >= range.untilMs || (place.open && span().isLive));
 }
 
-qint64 Recording::bytesOf(const Range& range)
-{
-    qint64 bytes = 0;
-    for (const Segment& segment : segmentsIn(range))
-        bytes += segment.length;
-    return bytes;
-}
+qint64 Recording::bytesOf(const Range& range) { return sumBy<qint64>(segmentsIn(range), &Segment::length); }
 
 quint64 Recording::middleOf(const Range& range)
 {

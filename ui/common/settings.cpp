@@ -8,6 +8,7 @@
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
+#include "base/projection.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/truthword.h"
 #include "connections/kubeaccess.h"
@@ -318,9 +319,7 @@ QStringList Settings::recentUris() const { return value(Setting::RecentUris).toS
 
 void Settings::addRecentUris(const QList<ConnectionSpec>& masters)
 {
-    QStringList together;
-    for (const ConnectionSpec& master : masters)
-        together.append(storableUri(master));
+    const auto together = mapTo<QStringList>(masters, storableUri);
     const QString entry = together.join(QLatin1Char(' '));
     QStringList uris = recentUris();
     uris.removeAll(entry);

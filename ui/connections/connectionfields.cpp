@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionfields.h"
 
+#include "base/projection.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
@@ -30,9 +31,7 @@ constexpr int highestDatabase = 1'000'000;
 
 QString joined(const QList<ConnectionSpec>& specs)
 {
-    QStringList uris;
-    for (const ConnectionSpec& spec : specs)
-        uris.append(storableUri(spec));
+    const auto uris = mapTo<QStringList>(specs, storableUri);
     return uris.join(QLatin1Char(' '));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/rightsprobe.h"
 
+#include "base/projection.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QTimer>
@@ -53,9 +54,7 @@ void RightsProbe::probe()
             QTimer::singleShot(probePause, this, [this] { m_isAsked = false; });
         if (!report || report->lost().isEmpty())
             return m_strip.clear();
-        QStringList titles;
-        for (const Capability& capability : report->lost())
-            titles.append(capability.title);
+        const auto titles = mapTo<QStringList>(report->lost(), &Capability::title);
         m_strip.showMessage(Tone::Info, tr("This server does not allow %1.").arg(titles.join(QStringLiteral(", "))),
             tr("Open Doctor to see which features are affected."));
     });

@@ -2,6 +2,7 @@
 #include "server/serverpage.h"
 
 #include "base/durationtext.h"
+#include "base/projection.h"
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -269,9 +270,7 @@ void ServerPage::refresh()
     const WatchStatus& status = m_session.status();
     const SteadyTime now = SystemClock::instance().now();
     const QLocale locale;
-    QStringList nodes;
-    for (const NodeStatus& node : status.nodes)
-        nodes.append(node.name);
+    const auto nodes = lockscope::mapTo<QStringList>(status.nodes, &NodeStatus::name);
     const QString address = nodes.isEmpty() ? unknownFigure() : nodes.join(QStringLiteral(", "));
     set(Address, tr("%1, db %2").arg(address, QString::number(status.database)));
     set(Name, serverNameText(status, m_report));

@@ -5,6 +5,7 @@
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "base/errortext.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "common/nextholders.h"
 #include "common/presentation.h"
@@ -125,10 +126,9 @@ void OperationControl::release(const LockSubject& subject)
 {
     if (subject.locks.isEmpty())
         return;
-    QList<LockRecord> locks;
-    locks.reserve(subject.locks.size());
-    for (const LockSubject::Lock& lock : subject.locks)
-        locks.append(lock.hold ? *lock.hold : recordWithoutHold(lock.key, lock.database));
+    const auto locks = mapTo<QList<LockRecord>>(subject.locks, [](const LockSubject::Lock& lock) {
+        return lock.hold ? *lock.hold : recordWithoutHold(lock.key, lock.database);
+    });
     const LockFilter filter = LockFilter::parse(subject.filter);
 
     const LockSubject selected = m_table.selection();

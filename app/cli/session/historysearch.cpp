@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/historysearch.h"
 
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 
@@ -46,9 +47,7 @@ LockHistory searchHistory(
     }
     if (query.kind() == LockQuery::Kind::KeyOrName && isForScript)
         return exact;
-    QSet<QByteArray> keys;
-    for (const LockMatch& match : std::as_const(found.matches))
-        keys.insert(match.key);
+    const auto keys = mapTo<QSet<QByteArray>>(found.matches, &LockMatch::key);
     // An incident can name a key that only a trace has seen.
     wider.filter = [query, keys, least = std::max(found.fit, NameFit::Substring)](const QByteArray& key,
                        const QByteArray&) { return query.fit(key) >= least || keys.contains(key); };

@@ -2,6 +2,7 @@
 #include "deployment/memory/observedholders.h"
 
 #include "base/async/workerpool.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
@@ -39,9 +40,7 @@ void addRecordedSightings(LaterHolderSearch& search, const QString& file, Millis
     if (!recording)
         return;
 
-    QSet<QByteArray> keys;
-    for (const AuditEntry& entry : std::as_const(search.entries))
-        keys.insert(entry.key);
+    auto keys = mapTo<QSet<QByteArray>>(search.entries, &AuditEntry::key);
     HistoryQuery query;
     query.sinceMs = std::ranges::min(search.entries, {}, &AuditEntry::atMs).atMs + clockOffset.count();
     query.filter = [&keys](const QByteArray& key, const QByteArray& /*family*/) { return keys.contains(key); };

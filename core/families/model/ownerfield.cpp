@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/ownerfield.h"
 
+#include "base/projection.h"
 #include "base/text/letters.h"
 #include "families/model/elements.h"
 #include "families/model/valuekind.h"
@@ -142,10 +143,7 @@ QByteArray ownerLuaPattern(const OwnerField& field)
     if (field.fixedParts.isEmpty())
         return "[^%s%S]"; // matches nothing
 
-    QByteArrayList literals;
-    literals.reserve(field.fixedParts.size());
-    for (const QByteArray& part : field.fixedParts)
-        literals.append(luaPatternLiteral(part));
+    const auto literals = mapTo<QByteArrayList>(field.fixedParts, luaPatternLiteral);
     return '^' + literals.join("[%d.]+") + '$';
 }
 

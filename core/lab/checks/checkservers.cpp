@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/checkservers.h"
 
+#include "base/projection.h"
 #include "base/randomtoken.h"
 #include "lab/checks/stepproxy.h"
 
@@ -147,10 +148,7 @@ void CheckServers::finishOpening(const Status& status)
 
 QList<ConnectionSpec> CheckServers::specs() const
 {
-    QList<ConnectionSpec> all;
-    for (const auto& server : m_servers)
-        all.append(server->clientSpec());
-    return all;
+    return mapTo<QList<ConnectionSpec>>(m_servers, [](const auto& server) { return server->clientSpec(); });
 }
 
 QByteArray CheckServers::newTag() { return "lock:{" + QByteArray::number(m_tags++) + '}'; }

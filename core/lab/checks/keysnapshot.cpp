@@ -2,6 +2,7 @@
 #include "lab/checks/keysnapshot.h"
 
 #include "base/lookup.h"
+#include "base/projection.h"
 #include "lab/model/stresstext.h"
 
 #include <QSet>
@@ -61,9 +62,7 @@ QString harmText(LockHarm harm)
 
 int KeySnapshot::serverCount() const
 {
-    QSet<int> servers;
-    for (const SnapshotKey& key : keys)
-        servers.insert(key.server);
+    const auto servers = mapTo<QSet<int>>(keys, &SnapshotKey::server);
     return int(servers.size());
 }
 

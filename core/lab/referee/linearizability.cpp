@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/referee/linearizability.h"
 
+#include "base/projection.h"
 #include "lab/referee/keyhistory.h"
 
 #include <QHash>
@@ -99,10 +100,7 @@ std::vector<LockOperation> LinearizabilityChecker::minimised(std::vector<LockOpe
         });
     else
         std::erase_if(history, isRefused);
-    std::vector<quint64> grants;
-    grants.reserve(history.size());
-    for (const LockOperation& operation : history)
-        grants.push_back(operation.grant());
+    auto grants = mapTo<std::vector<quint64>>(history, &LockOperation::grant);
     std::sort(grants.begin(), grants.end());
     grants.erase(std::unique(grants.begin(), grants.end()), grants.end());
     for (size_t chunk = std::max<size_t>(grants.size() / 2, 1);; chunk = std::max<size_t>(chunk / 2, 1)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/comparison.h"
 
+#include "base/projection.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
 
@@ -24,10 +25,7 @@ constexpr std::array studentTable { 12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2
 
 std::vector<double> collect(const std::vector<RunFigures>& runs, double RunFigures::*figure)
 {
-    std::vector<double> values;
-    for (const RunFigures& run : runs)
-        values.push_back(run.*figure);
-    return values;
+    return mapTo<std::vector<double>>(runs, [&](const RunFigures& run) { return run.*figure; });
 }
 
 } // namespace

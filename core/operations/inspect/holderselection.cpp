@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/holderselection.h"
 
+#include "base/projection.h"
 #include "base/randomtoken.h"
 #include "families/familyregistry.h"
 #include "families/model/operatortoken.h"
@@ -15,11 +16,7 @@ namespace lockscope {
 
 QByteArrayList holderTokens(const std::vector<LockHolder>& holders)
 {
-    QByteArrayList tokens;
-    tokens.reserve(qsizetype(holders.size()));
-    for (const LockHolder& holder : holders)
-        tokens.append(holder.token);
-    return tokens;
+    return mapTo<QByteArrayList>(holders, &LockHolder::token);
 }
 
 bool needsNamedHolders(const LockInspection& lock)

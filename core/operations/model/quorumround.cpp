@@ -2,6 +2,7 @@
 #include "operations/model/quorumround.h"
 
 #include "base/async/singleshot.h"
+#include "base/projection.h"
 
 #include <QPointer>
 
@@ -13,10 +14,7 @@ namespace lockscope {
 
 QStringList nodeNames(const QList<Connection*>& masters)
 {
-    QStringList names;
-    for (const Connection* master : masters)
-        names.append(master->spec().endpoint().text());
-    return names;
+    return mapTo<QStringList>(masters, [](const Connection* master) { return master->spec().endpoint().text(); });
 }
 
 QuorumRound::QuorumRound(QList<Connection*> masters, Question question, Handler handler, QObject* parent)

@@ -3,6 +3,7 @@
 
 #include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
@@ -325,9 +326,7 @@ void ReleaseSelection::noteUnreadHolders(const ReleaseReview& review)
 
 ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const
 {
-    QList<LockRecord> records;
-    for (const Selected& one : locks)
-        records.append(one.lock);
+    const auto records = mapTo<QList<LockRecord>>(locks, &Selected::lock);
     ReleaseReview review = m_named.isEmpty() ? ReleaseReview(records, records.size(), m_hasSeveralDatabases)
                                              : ReleaseReview::ofKeys(m_named);
     if (m_includesOtherKeys)

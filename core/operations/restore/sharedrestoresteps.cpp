@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/sharedrestoresteps.h"
 
+#include "base/projection.h"
 #include "operations/execute/announcer.h"
 
 #include <algorithm>
@@ -47,9 +48,7 @@ void writeRestoreEndings(LockRouter& router, AuditWriter& audit, const QList<Res
 {
     announceRestores(router, endings);
 
-    QList<AuditOutcome> outcomes;
-    for (const RestoreEnding& ending : endings)
-        outcomes.append(ending.outcome);
+    const auto outcomes = mapTo<QList<AuditOutcome>>(endings, &RestoreEnding::outcome);
     audit.appendOutcomes(
         outcomes, [count = outcomes.size(), handler = std::move(handler)](const Status& written) mutable {
             handler(QList<Status>(count, written));

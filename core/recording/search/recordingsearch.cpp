@@ -3,6 +3,7 @@
 
 #include "assessment/search/querymatcher.h"
 #include "assessment/search/storednames.h"
+#include "base/projection.h"
 #include "recording/search/recordedstory.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -36,10 +37,8 @@ MatchedHistory matchedHistory(Recording& recording, const LockQuery& query, Hist
     };
     MatchedHistory found { historyOf(recording, selection) };
     LockHistory& history = found.history;
-    std::vector<LockMatch> byKey;
-    byKey.reserve(history.locks.size());
-    for (const RecordedName& name : history.locks)
-        byKey.push_back(matchOf(query, name.database, name.key, {}));
+    auto byKey = mapTo<std::vector<LockMatch>>(
+        history.locks, [&](const RecordedName& name) { return matchOf(query, name.database, name.key, {}); });
     const auto matchOfHold = [&](const HeldInterval& held) {
         const LockMatch& match = byKey[held.lock];
         return match.fit == NameFit::Words

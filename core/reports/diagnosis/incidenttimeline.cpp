@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/ownerhints.h"
@@ -146,9 +147,7 @@ void addActionEvents(IncidentEvents& events, const RecordedIncident& incident, c
 /// One event for each kind of ending. A force-release that is among the actions has its event already.
 void addHoldEndEvents(IncidentEvents& events, const RecordedIncident& incident, bool namesClients)
 {
-    QSet<QByteArray> actedOn;
-    for (const AuditEntry& entry : incident.actions)
-        actedOn.insert(entry.key);
+    const auto actedOn = mapTo<QSet<QByteArray>>(incident.actions, &AuditEntry::key);
 
     QMap<QString, QList<const IncidentHold*>> byEnding;
     for (const IncidentHold& hold : incident.holds) {

@@ -5,6 +5,7 @@
 #include "assessment/advice/contentiontext.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/holdperiod.h"
@@ -248,9 +249,7 @@ LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& pro
 
 ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer)
 {
-    qint64 allHeldMs = 0;
-    for (const LaneFigures& lane : figures.byLane)
-        allHeldMs += lane.heldMs;
+    const auto allHeldMs = sumBy<qint64>(figures.byLane, &LaneFigures::heldMs);
 
     // A host or a node ID alone is worth a row only if it tells holders apart.
     const bool hasSeveralPlaces = chart.clients.size() > 1;

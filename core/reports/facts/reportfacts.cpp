@@ -3,6 +3,7 @@
 
 #include "assessment/results/groupresults.h"
 #include "assessment/search/queryanswer.h"
+#include "base/projection.h"
 #include "families/heuristics/plainfamily.h"
 #include "locks/changes/lockmirror.h"
 
@@ -148,10 +149,7 @@ QList<FactSheet> factSheetsOf(const QList<FactSubject>& subjects, const ProblemR
     const KeyJournal* journal)
 {
     const FactSources common { .now = { report.takenAt, report.takenAtMs }, .trace = trace, .journal = journal };
-    QList<FactSheet> sheets;
-    for (const FactSubject& subject : subjects)
-        sheets.append(factSheetOf(subject, common));
-    return sheets;
+    return mapTo<QList<FactSheet>>(subjects, [&](const FactSubject& subject) { return factSheetOf(subject, common); });
 }
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/activitysnapshot.h"
 
+#include "base/projection.h"
 #include "trace/commands/holdexcerpts.h"
 
 #include <algorithm>
@@ -20,10 +21,8 @@ qint64 commandsOfAccess(const CountedAccess& row)
 
 qint64 commandsOfKey(const KeyCommands* commands)
 {
-    qint64 count = 0;
-    for (const CountedAccess& row : commands ? std::span(commands->accesses.rows()) : std::span<const CountedAccess>())
-        count += commandsOfAccess(row);
-    return count;
+    return sumBy<qint64>(
+        commands ? std::span(commands->accesses.rows()) : std::span<const CountedAccess>(), commandsOfAccess);
 }
 
 /// Turns the compact forms of one server into the values of a report.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/sums/contentionsums.h"
 
+#include "base/projection.h"
 #include "locks/evidence/tracerequest.h"
 #include "trace/sums/keytally.h"
 
@@ -214,10 +215,7 @@ QList<ContentionSums::Place> ContentionSums::rankedPlaces() const
         ranks.emplace_back(-entry->weight().first, -entry->weight().second, entry.key());
     std::sort(ranks.begin(), ranks.end());
 
-    QList<Place> places;
-    for (const auto& rank : ranks)
-        places.append(std::get<Place>(rank));
-    return places;
+    return mapTo<QList<Place>>(ranks, [](const auto& rank) { return std::get<Place>(rank); });
 }
 
 /// Only the groups that matter most keep their keys and connections, in half of the room.

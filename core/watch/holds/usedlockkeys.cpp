@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/usedlockkeys.h"
 
+#include "base/projection.h"
 #include "locks/evidence/tracereport.h"
 
 #include <QJsonValue>
@@ -59,11 +60,7 @@ QStringList UsedLockKeys::stored() const
     QList<quint64> digests = m_order.keys();
     std::ranges::sort(digests, {}, [this](quint64 digest) { return m_order.value(digest); });
 
-    QStringList texts;
-    texts.reserve(digests.size());
-    for (const quint64 digest : std::as_const(digests))
-        texts.append(QString::number(digest, 16));
-    return texts;
+    return mapTo<QStringList>(digests, [](quint64 digest) { return QString::number(digest, 16); });
 }
 
 void UsedLockKeys::addStored(const QJsonArray& digests)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/keyspacelistener.h"
 
+#include "base/projection.h"
+
 #include <QTimer>
 
 namespace lockscope {
@@ -15,18 +17,14 @@ QList<QByteArray> KeyspaceListener::patterns(const QByteArray& prefix) const
 {
     if (m_globs.isEmpty() || m_globs.size() > maximumPatterns)
         return { prefix + '*' };
-    QList<QByteArray> result;
-    for (const QByteArray& glob : m_globs)
-        result.append(prefix + glob);
-    return result;
+    return mapTo<QList<QByteArray>>(m_globs, [&](const QByteArray& glob) -> QByteArray { return prefix + glob; });
 }
 
 QList<QByteArray> KeyspaceListener::exactChannels() const
 {
-    QList<QByteArray> result;
-    for (const QByteArray& verb : lockVerbs())
-        result.append("__keyevent@" + QByteArray::number(m_database) + "__:" + verb);
-    return result;
+    return mapTo<QList<QByteArray>>(lockVerbs(), [&](const QByteArray& verb) -> QByteArray {
+        return "__keyevent@" + QByteArray::number(m_database) + "__:" + verb;
+    });
 }
 
 void KeyspaceListener::open(EventChannels channels, bool others)

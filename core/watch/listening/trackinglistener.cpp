@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/trackinglistener.h"
 
+#include "base/projection.h"
 #include "base/text/globpattern.h"
 
 #include <algorithm>
@@ -34,9 +35,7 @@ QList<QByteArray> reduced(QList<QByteArray> prefixes)
 
 QList<QByteArray> trackingPrefixes(const QList<QByteArray>& globs)
 {
-    QList<QByteArray> heads;
-    for (const QByteArray& glob : globs)
-        heads.append(globLiteralHead(glob));
+    auto heads = mapTo<QList<QByteArray>>(globs, globLiteralHead);
     QList<QByteArray> prefixes = reduced(std::move(heads));
     while (prefixes.size() > maximumPrefixes) {
         // The two neighbours that have most in common become one.

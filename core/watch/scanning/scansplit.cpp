@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scansplit.h"
 
+#include "base/projection.h"
 #include "redis/topology/topologymap.h"
 
 #include <algorithm>
@@ -198,9 +199,7 @@ bool ScanSplit::takeReply(size_t range, QByteArrayView cursor, std::vector<QByte
         return false;
     if (--m_unfinished > 0)
         return true;
-    quint64 total = 0;
-    for (const Range& finished : m_ranges)
-        total += finished.keys;
+    const auto total = sumBy<quint64>(m_ranges, &Range::keys);
     return isPlausibleKeyCount(total, double(m_keysExpected));
 }
 

@@ -2,6 +2,8 @@
 #include "watch/state/losscheck.h"
 
 #include "assessment/holdidentity.h"
+#include "base/async/singleshot.h"
+#include "base/projection.h"
 
 #include <algorithm>
 #include <array>
@@ -174,10 +176,7 @@ void LossCheck::releaseAll()
     if (m_deferred.isEmpty())
         return;
     const QHash<HashedKey, Deferred> all = std::exchange(m_deferred, {});
-    std::vector<const Deferred*> order;
-    order.reserve(size_t(all.size()));
-    for (const Deferred& deferred : all)
-        order.push_back(&deferred);
+    auto order = mapTo<std::vector<const Deferred*>>(all, [](const Deferred& deferred) { return &deferred; });
     std::ranges::sort(order, {}, [](const Deferred* deferred) { return deferred->reading.receivedAt; });
     for (size_t first = 0; first < order.size(); first += LockStore::mostPrefetchedKeys) {
         const auto batch
@@ -194,5 +193,4 @@ void LossCheck::releaseAll()
 
 } // namespace lockscope
 
-#include "base/async/singleshot.h"
 #include "moc_losscheck.cpp"
