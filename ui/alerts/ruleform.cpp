@@ -88,8 +88,7 @@ RuleForm::RuleForm(QWidget* parent)
     m_wait->setToolTip(tr("How long the condition must be true before the alert fires, such as 30s or 5m"));
     m_severity->addItems({ tr("Info"), tr("Warning"), tr("Critical") });
     auto* name = addParts(new QHBoxLayout, { { m_name, 1 }, m_enabled });
-    auto* timing = new QHBoxLayout;
-    timing->setSpacing(controlSpacing);
+    auto* timing = spacedLayout<QHBoxLayout>(controlSpacing);
     addParts(timing, { { m_wait, 1 }, new QLabel(tr("Severity:"), this), { m_severity, 1 } });
     auto* form = new QFormLayout(this);
     form->addRow(tr("Rule:"), buildChoice());

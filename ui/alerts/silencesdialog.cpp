@@ -135,8 +135,7 @@ void SilencesDialog::build()
     m_preview->setFixedHeight(3 * m_preview->fontMetrics().lineSpacing());
     form->addRow(tr("&For:"), m_time);
     form->addRow(tr("&Reason (required):"), m_reason);
-    auto* action = addParts(new QHBoxLayout, { { m_add, 0, Qt::AlignTop }, { m_preview, 1 } });
-    action->setSpacing(paneMargin);
+    auto* action = addParts(spacedLayout<QHBoxLayout>(paneMargin), { { m_add, 0, Qt::AlignTop }, { m_preview, 1 } });
     form->addRow(QString(), action);
     auto* buttons = addParts(new QHBoxLayout, { m_end, boxStretch(), m_close });
     auto* layout = addParts(new QVBoxLayout(this), { form, m_message });

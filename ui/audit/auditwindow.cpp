@@ -465,8 +465,7 @@ void AuditWindow::openRestore()
         return;
     if (auditEntryCount(*entry) > 1)
         return undoBatch(entry->batch);
-    m_restoreDialog = new RestoreDialog(m_session, *entry, this);
-    m_restoreDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_restoreDialog = deletedOnClose(new RestoreDialog(m_session, *entry, this));
     m_restoreDialog->setModal(true);
     m_restoreDialog->show();
 }

@@ -2,6 +2,7 @@
 #include "board/boardfigure.h"
 
 #include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QPainter>
@@ -19,8 +20,7 @@ constexpr int smallestFigureSize = 8; // pixels
 /// The largest size up to `height` at which the text fits into the width.
 QFont fittingFont(const QFont& like, const QString& text, int height, int width, bool isBold)
 {
-    QFont font = like;
-    font.setBold(isBold);
+    QFont font = boldFont(like, isBold);
     font.setPixelSize(std::max(smallestFigureSize, height));
     const int needed = QFontMetrics(font).horizontalAdvance(text);
     if (needed > width)

@@ -2,6 +2,7 @@
 #include "common/laneframe.h"
 
 #include "common/style/theme.h"
+#include "common/widgets/labels.h"
 
 #include <QPainter>
 
@@ -37,9 +38,7 @@ void paintLaneName(QPainter& painter, const LaneFrame& frame, size_t lane, const
     if (isHighlighted || lane % 2 == 1)
         painter.fillRect(row, isHighlighted ? name.highlight : colors.alternate);
     const QFont usual = painter.font();
-    QFont font = usual;
-    font.setBold(isHighlighted);
-    painter.setFont(font);
+    painter.setFont(boldFont(usual, isHighlighted));
     painter.setPen(isHighlighted ? colors.text : colors.muted);
     const int room = frame.margins.gutter - 8 - name.indent;
     painter.drawText(QRect(name.indent, row.top(), room, row.height()), Qt::AlignVCenter | Qt::AlignLeft,

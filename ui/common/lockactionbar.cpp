@@ -6,6 +6,7 @@
 #include "common/presentation.h"
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
+#include "common/widgets/boxlayouts.h"
 
 #include <QCoreApplication>
 #include <QHBoxLayout>
@@ -19,9 +20,7 @@ LockActionBar::LockActionBar(QWidget* parent)
     : QWidget(parent)
     , m_copyMenu(new QMenu(this))
 {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    flushLayout<QHBoxLayout>(this, 8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"));
     m_show->setToolTip(tr("Show in the lock table"));

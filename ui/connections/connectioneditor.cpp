@@ -187,9 +187,7 @@ void ConnectionEditor::layOutFields()
     head->addRow(environment, protection);
     head->addRow(tr("N&ame:"), m_name);
     QWidget* advanced = layOutAdvanced();
-    auto* body = new QVBoxLayout(m_area->widget());
-    body->setSpacing(roomBetween);
-    body->setContentsMargins(paneMargin, paneMargin, paneMargin, 0);
+    auto* body = paddedLayout<QVBoxLayout>(m_area->widget(), { paneMargin, paneMargin, paneMargin, 0 }, roomBetween);
     body->addWidget(m_fields);
     if (!m_secrets->isSupported()) {
         auto* note = new QLabel(tr("This build of Lockscope has no keychain support, so it stores no passwords. Enter "
@@ -211,8 +209,7 @@ QWidget* ConnectionEditor::layOutAdvanced()
     m_foot->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_foot->addRow(tr("Password source:"), m_source);
     // In one row: hidden ones of their own would keep the room between them.
-    auto* secret = new QVBoxLayout;
-    secret->setSpacing(roomBetween);
+    auto* secret = spacedLayout<QVBoxLayout>(roomBetween);
     addParts(secret, { m_command, m_sourceNote });
     m_foot->addRow(QString(), secret);
     m_foot->addRow(tr("Refresh interval:"), m_refresh);
@@ -251,8 +248,7 @@ void ConnectionEditor::layOut()
     markPrimary(m_saveButton);
     m_testButton = buttons->addButton(tr("&Test the connection"), QDialogButtonBox::ActionRole);
     buttons->addButton(QDialogButtonBox::Cancel);
-    auto* end = new QVBoxLayout;
-    end->setSpacing(roomBetween);
+    auto* end = spacedLayout<QVBoxLayout>(roomBetween);
     end->setContentsMargins(paneMargin, roomBetween, paneMargin, paneMargin);
     addParts(end, { m_message, buttons });
     auto* layout = addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { m_area, 1 }, end });

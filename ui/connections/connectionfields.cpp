@@ -7,6 +7,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/plaintip.h"
 #include "connections/kubefields.h"
 #include "connections/masterpasswords.h"
@@ -207,8 +208,7 @@ void ConnectionFields::placePasswords(QLayout* beside, QWidget* below)
 {
     auto* line = addParts(new QHBoxLayout, { { m_user, 2 }, { beside, 3 } });
     auto* column = static_cast<QVBoxLayout*>(m_userRow->layout());
-    column->addLayout(line);
-    column->addWidget(below);
+    addParts(column, { line, below });
 }
 
 void ConnectionFields::addSentinelRows()
@@ -269,8 +269,7 @@ void ConnectionFields::addFile(QFormLayout* form, const QString& label, QLineEdi
     choose->setAccessibleName(tr("Choose: %1").arg(title));
     QLineEdit* target = edit;
     connect(choose, &QToolButton::clicked, this, [this, target, title] {
-        auto* dialog = new QFileDialog(window(), title, target->text());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        auto* dialog = deletedOnClose(new QFileDialog(window(), title, target->text()));
         dialog->setFileMode(QFileDialog::ExistingFile);
         connect(dialog, &QFileDialog::fileSelected, target, &QLineEdit::setText);
         dialog->open();

@@ -111,11 +111,9 @@ void ConnectionsDialog::build()
     m_undoButton = m_notice->addButton(tr("&Undo"));
     m_undoButton->hide();
 
-    auto* middle = new QHBoxLayout;
-    middle->setSpacing(roomBetween);
+    auto* middle = spacedLayout<QHBoxLayout>(roomBetween);
     addParts(middle, { { m_tree, 1 }, buildSide() });
-    auto* body = new QVBoxLayout;
-    body->setSpacing(roomBetween);
+    auto* body = spacedLayout<QVBoxLayout>(roomBetween);
     body->setContentsMargins(paneMargin, paneMargin, paneMargin, paneMargin);
     addParts(body, { m_fault, m_search, { middle, 2 }, { m_test, 1 }, m_notice, buildBottom() });
     addParts(flushLayout<QVBoxLayout>(this, 0), { m_strip, { body, 1 } });
@@ -123,8 +121,7 @@ void ConnectionsDialog::build()
 
 QLayout* ConnectionsDialog::buildSide()
 {
-    auto* side = new QVBoxLayout;
-    side->setSpacing(roomBetween);
+    auto* side = spacedLayout<QVBoxLayout>(roomBetween);
     const auto addButton = [this, side](const QString& text, auto slot) {
         auto* button = new QPushButton(text, this);
         button->setAutoDefault(false);
@@ -146,8 +143,7 @@ QLayout* ConnectionsDialog::buildSide()
 
 QLayout* ConnectionsDialog::buildBottom()
 {
-    auto* bottom = new QHBoxLayout;
-    bottom->setSpacing(roomBetween);
+    auto* bottom = spacedLayout<QHBoxLayout>(roomBetween);
     const auto addBottom = [this, bottom](const QString& text) {
         auto* button = new QPushButton(text, this);
         button->setAutoDefault(false);

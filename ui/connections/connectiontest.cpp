@@ -5,6 +5,7 @@
 #include "common/style/icons.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "connections/kubeaccess.h"
@@ -163,9 +164,7 @@ void ConnectionTest::refresh()
             name = step.server;
             server = new QTreeWidgetItem(m_steps, { name });
             server->setFirstColumnSpanned(true);
-            QFont font = m_steps->font();
-            font.setBold(true);
-            server->setFont(StepColumn, font);
+            server->setFont(StepColumn, boldFont(m_steps->font()));
         }
         addStep(server, step);
     }

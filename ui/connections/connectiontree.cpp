@@ -4,6 +4,7 @@
 #include "common/style/icons.h"
 #include "common/style/theme.h"
 #include "common/widgets/environmentstrip.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 
 #include <QDateTime>
@@ -46,8 +47,7 @@ public:
         const QString word = index.data(environmentRole).isValid() ? environmentWord(environment) : QString();
         if (word.isEmpty())
             return;
-        QFont font = option.font;
-        font.setBold(true);
+        QFont font = boldFont(option.font);
         font.setPointSizeF(font.pointSizeF() * 0.85);
         const QFontMetrics metrics(font);
         const QString shown = metrics.elidedText(word, Qt::ElideRight, option.rect.width() - 20);
@@ -153,9 +153,7 @@ QTreeWidgetItem* ConnectionTree::groupItem(const QString& group)
     item->setData(0, groupRole, group);
     item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDropEnabled);
     item->setFirstColumnSpanned(true);
-    QFont font = this->font();
-    font.setBold(true);
-    item->setFont(NameColumn, font);
+    item->setFont(NameColumn, boldFont(font()));
     m_groups.insert(group, item);
     return item;
 }
@@ -301,8 +299,7 @@ void ConnectionTree::paintEvent(QPaintEvent* event)
     QPainter painter(viewport());
     const QRect area = viewport()->rect().adjusted(24, 0, -24, 0);
     const int middle = area.height() / 2;
-    QFont font = this->font();
-    font.setBold(true);
+    QFont font = boldFont(this->font());
     font.setPointSizeF(font.pointSizeF() * 1.2);
     painter.setFont(font);
     painter.setPen(currentColors().text);

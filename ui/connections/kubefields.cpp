@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/kubefields.h"
 
+#include "common/widgets/labels.h"
+
 #include <QComboBox>
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -40,8 +42,7 @@ KubeFields::KubeFields(QWidget* parent)
     m_secret->setPlaceholderText(tr("Password Secret: NAME[:KEY]"));
     connect(m_secret, &QLineEdit::textEdited, this, &KubeFields::changed);
     place(m_lists.size(), m_secret);
-    m_note->setTextFormat(Qt::PlainText);
-    m_note->setWordWrap(true);
+    makeParagraph(m_note);
     m_note->setForegroundRole(QPalette::PlaceholderText);
     m_note->hide();
     grid->addWidget(m_note, 2, 0, 1, 4);

@@ -30,8 +30,7 @@ void addRow(QGridLayout* grid, const Capability& capability)
     QFont font = title->font();
     font.setWeight(QFont::DemiBold);
     title->setFont(font);
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(1);
+    auto* texts = spacedLayout<QVBoxLayout>(1);
     texts->addWidget(textLabel(capitalized(capability.consequence)));
     if (!capability.reason.isEmpty()) {
         QLabel* reason = textLabel(capability.reason);

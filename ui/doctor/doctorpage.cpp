@@ -82,8 +82,7 @@ QWidget* DoctorPage::buildHeader()
         copyText(doctorReportText(*m_report, m_session.deployment() ? m_session.deployment()->title() : QString()));
     });
     connect(m_export, &QPushButton::clicked, this, &DoctorPage::chooseFile);
-    auto* top = new QHBoxLayout;
-    top->setSpacing(controlSpacing);
+    auto* top = spacedLayout<QHBoxLayout>(controlSpacing);
     addParts(top, { m_verdictIcon, { m_headline, 1 } });
     for (QPushButton* button : { m_copy, m_export, m_again })
         top->addWidget(button);

@@ -68,8 +68,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
     setAccessibleDescription(
         QStringList { finding.evidence, finding.why, finding.mend, finding.commands.join(QLatin1Char('\n')) }.join(
             QLatin1Char('\n')));
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(isCompact() ? 1 : 6);
+    auto* texts = spacedLayout<QVBoxLayout>(isCompact() ? 1 : 6);
     texts->addWidget(buildTitle(showNodes));
     if (isCompact()) {
         QLabel* evidence = textLabel(finding.evidence);

@@ -8,6 +8,7 @@
 #include "base/text/plural.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
@@ -79,8 +80,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_progress->setFixedSize(90, 6);
     m_progress->setAccessibleName(tr("Searching for matches"));
     m_again->setAutoDefault(false);
-    m_summary->setWordWrap(true);
-    m_summary->setTextFormat(Qt::PlainText);
+    makeParagraph(m_summary);
     setUpList(m_list, tr("Keys that the declarations match"),
         { tr("Key"), tr("Section"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
     m_list->setTextElideMode(Qt::ElideMiddle);

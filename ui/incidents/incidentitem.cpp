@@ -5,6 +5,7 @@
 #include "common/locktext.h"
 #include "common/selectedperiod.h"
 #include "common/style/stylemetrics.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 #include "deployment/problemwatch.h"
 
@@ -49,9 +50,7 @@ QVariant IncidentItem::data(int column, int role) const
     if (role == Qt::ForegroundRole && !row().isOngoing)
         return QBrush(currentColors().muted);
     if (role == Qt::FontRole && column == IncidentLocks && row().isOngoing) {
-        QFont font = treeWidget()->font();
-        font.setBold(true);
-        return font;
+        return boldFont(treeWidget()->font());
     }
     return QTreeWidgetItem::data(column, role);
 }

@@ -9,6 +9,7 @@
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "families/familyregistry.h"
 #include "locktable/wordcompleter.h"
@@ -71,8 +72,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->addWidget(m_edit, 1);
     m_row->setSpacing(8);
-    m_row->addWidget(m_counts);
-    m_row->addWidget(m_possible);
+    addParts(m_row, { m_counts, m_possible });
     m_possible->setCheckable(true);
     m_possible->setToolTip(
         tr("Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence."));
@@ -93,8 +93,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_counts->setAccessibleName(tr("Number of locks"));
     m_remarks->setObjectName(QStringLiteral("filterRemarks"));
     m_remarks->setAccessibleName(tr("How the filter was interpreted"));
-    m_remarks->setTextFormat(Qt::PlainText);
-    m_remarks->setWordWrap(true);
+    makeParagraph(m_remarks);
     m_remarks->setForegroundRole(QPalette::PlaceholderText);
     m_remarks->setContentsMargins(paneMargin, tightMargin, paneMargin, tightMargin);
     m_remarks->hide();

@@ -91,8 +91,7 @@ void AcquireDialog::build(const Start& start)
     auto* box = static_cast<QVBoxLayout*>(layout());
     for (QWidget* widget : std::initializer_list<QWidget*> { m_waiting, m_message })
         box->addWidget(widget);
-    box->addStretch();
-    box->addWidget(buttons);
+    addParts(box, { boxStretch(), buttons });
 }
 
 void AcquireDialog::buildForm(const Start& start)

@@ -9,6 +9,7 @@
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/plaindialog.h"
 
 #include <QSet>
 #include <QTimer>
@@ -154,8 +155,7 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
         },
         &m_session.trace(), m_selection.batchCount(), m_selection.coverage(), exits };
-    m_dialog = new ForceReleaseDialog(*release, options, m_window);
-    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_dialog = deletedOnClose(new ForceReleaseDialog(*release, options, m_window));
     m_dialog->setModal(true);
     if (geometry.isValid())
         m_dialog->setGeometry(geometry);

@@ -169,8 +169,7 @@ void OwnLockBox::showMasters(const HeldLock& lock)
         auto* name = new QLabel(node.node, m_masters);
         auto* state = new QLabel(m_masters);
         name->setTextFormat(Qt::PlainText);
-        state->setTextFormat(Qt::PlainText);
-        state->setWordWrap(true);
+        makeParagraph(state);
         if (node.error)
             state->setToolTip(plainTip(errorMessage(*node.error)));
 

@@ -322,9 +322,7 @@ void TargetCard::showLines(const QList<ImpactLine>& lines)
         subject->setText(lines.at(i).subject);
         m_impact.at(i)->setText(lines.at(i).text);
         m_impact.at(i)->setAccessibleName(lines.at(i).subject);
-        QFont font = this->font();
-        font.setBold(lines.at(i).worrying);
-        m_impact.at(i)->setFont(font);
+        m_impact.at(i)->setFont(boldFont(font(), lines.at(i).worrying));
     }
 }
 

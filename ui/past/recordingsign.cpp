@@ -7,6 +7,7 @@
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
@@ -98,9 +99,7 @@ void RecordingSign::paintTone()
     colors.setColor(QPalette::WindowText, color);
     if (palette() != colors)
         setPalette(colors);
-    QFont weight = font();
-    weight.setBold(m_tone != Tone::Neutral);
-    setFont(weight);
+    setFont(boldFont(font(), m_tone != Tone::Neutral));
     if (!m_icon.isEmpty())
         setIcon(QIcon(tintedPixmap(m_icon, color, signIconSize, devicePixelRatioF())));
 }

@@ -4,6 +4,7 @@
 #include "base/version.h"
 #include "common/actionregistry.h"
 #include "common/style/icons.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/viewsetup.h"
@@ -40,9 +41,7 @@ QString keysOf(const QAction* action)
 void addGroup(QTreeWidget* tree, const QString& title)
 {
     auto* group = new QTreeWidgetItem(tree, { title });
-    QFont font = group->font(0);
-    font.setBold(true);
-    group->setFont(0, font);
+    group->setFont(0, boldFont(group->font(0)));
     group->setFirstColumnSpanned(true);
     group->setExpanded(true);
 }

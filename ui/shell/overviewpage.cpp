@@ -87,9 +87,7 @@ void showOverviewCount(QTreeWidgetItem* row, int column, std::optional<qsizetype
     row->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     const bool isLoud = count > 0 && toneIfAny != Tone::Neutral;
     row->setForeground(column, isLoud ? colors.tone(toneIfAny) : count ? colors.text : colors.muted);
-    QFont font = row->font(column);
-    font.setBold(isLoud);
-    row->setFont(column, font);
+    row->setFont(column, boldFont(row->font(column), isLoud));
 }
 
 void showOverviewProblems(QTreeWidgetItem* row, const ProblemTally& tally)
@@ -147,8 +145,7 @@ QLayout* OverviewPage::buildHeader()
     makeBold(title);
     scaleFont(title, 2);
     QLabel* motto = mutedLabel(tr("Inspect and safely release distributed locks in Redis."), this);
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(0);
+    auto* texts = spacedLayout<QVBoxLayout>(0);
     addParts(texts, { title, motto });
     auto* header = new QHBoxLayout;
     header->setContentsMargins(0, 0, 0, controlSpacing);

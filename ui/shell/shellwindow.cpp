@@ -470,8 +470,8 @@ void ShellWindow::showGoTo()
     const JumpScope scope = jumpScope();
     if (DeploymentTab* tab = currentTab())
         return tab->openGoTo(scope);
-    auto* dialog = new JumpDialog(scope.places + placesInMenus(m_overview->menus(), *m_registry), scope.tabs, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(
+        new JumpDialog(scope.places + placesInMenus(m_overview->menus(), *m_registry), scope.tabs, this));
     connect(dialog, &JumpDialog::linkChosen, m_overview, &OverviewPage::linkChosen);
     dialog->open();
 }

@@ -120,8 +120,7 @@ QLayout* ChecksView::makeUntested() const
             reasons += check.cause;
     }
 
-    auto* lines = new QVBoxLayout;
-    lines->setSpacing(3);
+    auto* lines = spacedLayout<QVBoxLayout>(3);
     for (const QString& reason : std::as_const(reasons)) {
         for (const LockCheck& check : m_checks) {
             if (check.result == CheckResult::NotTested && check.cause == reason)

@@ -59,8 +59,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
 {
     m_repeats->setValue(usualRepeats);
     markPrimary(m_start);
-    auto* body = new QHBoxLayout;
-    body->setSpacing(18);
+    auto* body = spacedLayout<QHBoxLayout>(18);
     addParts(body, { buildChoice(), { buildResult(), 1 } });
     m_message->setDismissible(true);
     addParts(paddedLayout<QVBoxLayout>(this, { 0, controlSpacing, 0, 0 }, 8), { m_message, { body, 1 } });
@@ -94,8 +93,7 @@ QWidget* ComparePage::buildChoice()
     QLabel* note = labparts::note();
     note->setText(tr("All strategies use the same load and fault settings. Runs are interleaved so that changes in "
                      "machine load affect all strategies equally. Single-server strategies use only one master."));
-    layout->addWidget(note);
-    layout->addWidget(m_progress);
+    addParts(layout, { note, m_progress });
     for (QPushButton* button : { m_start, m_stop, m_export }) {
         button->setAutoDefault(false);
         layout->addWidget(button);
@@ -131,8 +129,7 @@ QWidget* ComparePage::buildResult()
     auto* layout = labparts::section(box, tr("Comparison results and this session's runs"));
     layout->addWidget(m_table, 2);
     layout->addSpacing(6);
-    layout->addLayout(top);
-    layout->addWidget(m_plot, 3);
+    addParts(layout, { top, { m_plot, 3 } });
     return box;
 }
 

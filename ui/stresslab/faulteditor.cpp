@@ -85,15 +85,12 @@ void FaultEditor::build()
     m_add->setToolTip(tr("Add this fault to the list (Enter)"));
     m_remove->setText(tr("Remove"));
     m_remove->setToolTip(tr("Remove the selected fault (Del)"));
-    auto* times = new QHBoxLayout;
-    times->setSpacing(6);
+    auto* times = spacedLayout<QHBoxLayout>(6);
     for (const auto& [title, edit] :
         { std::pair(tr("at"), m_at), std::pair(tr("for"), m_length), std::pair(tr("every"), m_every) }) {
-        times->addWidget(new QLabel(title));
-        times->addWidget(edit, 1);
+        addParts(times, { new QLabel(title), { edit, 1 } });
     }
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(6);
+    auto* buttons = spacedLayout<QHBoxLayout>(6);
     addParts(buttons, { { m_more, 1 }, m_add, m_remove });
     addParts(flushLayout<QVBoxLayout>(this, 6), { m_list, m_name, m_hint, times, buttons, m_error });
 }

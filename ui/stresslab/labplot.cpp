@@ -83,8 +83,7 @@ LabPlot::LabPlot(const QString& title, const QString& tip, Scale scale, const QS
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // all as wide as each other
     setAccessibleName(title);
     setAccessibleDescription(tip);
-    auto* top = new QHBoxLayout;
-    top->setSpacing(10);
+    auto* top = spacedLayout<QHBoxLayout>(10);
     top->addWidget(heading);
     for (qsizetype i = 0; curves.size() > 1 && i < curves.size(); ++i) {
         m_legend.append(new QLabel(this));

@@ -98,8 +98,7 @@ QHBoxLayout* addRow(QFormLayout* form, const QString& title, std::initializer_li
     auto* label = new QLabel(title);
     label->setMinimumWidth(titleWidth);
     label->setBuddy(*fields.begin());
-    auto* row = new QHBoxLayout;
-    row->setSpacing(6);
+    auto* row = spacedLayout<QHBoxLayout>(6);
     bool isFirst = true;
     for (QWidget* field : fields) {
         if (!std::exchange(isFirst, false) && qobject_cast<QSpinBox*>(field))

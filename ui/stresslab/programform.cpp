@@ -88,8 +88,7 @@ QLayout* ProgramForm::buildEssentials()
     auto* choose = new QPushButton(tr("Choose…"));
     connect(choose, &QPushButton::clicked, this, &ProgramForm::chooseFolder);
 
-    auto* rows = new QVBoxLayout;
-    rows->setSpacing(4);
+    auto* rows = spacedLayout<QVBoxLayout>(4);
     addExplainedField(*rows, tr("Command:"), m_command,
         tr("The command runs many times, without a shell. The program must use the private server, whose "
            "address is in REDIS_URL and replaces {url} in the command."));

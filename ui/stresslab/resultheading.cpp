@@ -30,8 +30,7 @@ ResultHeading::ResultHeading(QWidget* parent)
     makeNote(m_subject);
     makeNote(m_detail);
 
-    auto* headline = addParts(new QHBoxLayout, { m_result, { m_title, 1 } });
-    headline->setSpacing(10);
+    auto* headline = addParts(spacedLayout<QHBoxLayout>(10), { m_result, { m_title, 1 } });
     addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 0, tightMargin }, 5), { headline, m_subject, m_rest, m_detail });
 
     connect(&Presentation::instance(), &Presentation::changed, this, [this] { setSubject(m_subject->text()); });

@@ -143,9 +143,7 @@ RunView::RunView(QWidget* parent)
 QWidget* RunView::buildPlots()
 {
     auto* box = new QWidget;
-    m_plots = new QHBoxLayout(box);
-    m_plots->setContentsMargins(0, 0, 0, 0);
-    m_plots->setSpacing(14);
+    m_plots = flushLayout<QHBoxLayout>(box, 14);
     for (LabPlot* plot : { m_throughput, m_latency, m_contention }) {
         plot->setFixedHeight(plot->sizeHint().height());
         m_plots->addWidget(plot, 1);
@@ -167,8 +165,7 @@ QWidget* RunView::buildLanes()
 {
     m_follow->setCheckable(true);
     m_follow->setChecked(true);
-    auto* top = new QHBoxLayout;
-    top->setSpacing(4);
+    auto* top = spacedLayout<QHBoxLayout>(4);
     addParts(top, { m_lanesTitle, boxStretch() });
     for (QToolButton* button : { m_previous, m_next, m_zoomOut, m_zoomIn, m_follow })
         top->addWidget(button);

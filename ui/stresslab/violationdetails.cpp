@@ -5,6 +5,7 @@
 #include "common/figure.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "lab/report/stresswording.h"
 
 #include <QFontDatabase>
@@ -35,11 +36,9 @@ ViolationDetails::ViolationDetails(QWidget* parent)
 {
     setAccessibleName(tr("Selected violation"));
     for (QLabel* label : { m_title, m_cause }) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
+        makeParagraph(label);
     }
-    QFont bold = font();
-    bold.setBold(true);
+    QFont bold = boldFont(font());
     const std::array<QString, rowCount> names { tr("Client"), tr("Token"), tr("Requested"), tr("Entered"),
         tr("Lease expired"), tr("Left") };
     auto* grid = new QGridLayout(m_table);
@@ -91,9 +90,7 @@ void ViolationDetails::show(const Violation* violation)
     m_table->setVisible(violation != nullptr);
     m_cause->setVisible(violation != nullptr);
     m_title->setForegroundRole(violation ? QPalette::WindowText : QPalette::PlaceholderText);
-    QFont title = font();
-    title.setBold(violation != nullptr);
-    m_title->setFont(title);
+    m_title->setFont(boldFont(font(), violation != nullptr));
     if (!violation)
         return m_title->setText(tr("Select a violation to show it on the client timeline."));
     m_title->setText(violationTitle(violation->kind) + QStringLiteral(": ") + violationSentence(violation->kind));

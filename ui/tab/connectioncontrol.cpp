@@ -6,6 +6,7 @@
 #include "common/session.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/windowframe.h"
 #include "connections/armstrip.h"
 #include "connections/connectionstrip.h"
@@ -212,8 +213,7 @@ QWidget* ConnectionControl::makeArmDialog()
     Deployment* deployment = m_context.session.deployment();
     if (!deployment || !deployment->writeAccess().needsArming())
         return nullptr;
-    auto* dialog = new ArmDialog(deployment, m_context.window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new ArmDialog(deployment, m_context.window));
     dialog->setModal(true);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
     return dialog;

@@ -8,7 +8,9 @@
 #include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "common/style/stylemetrics.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/separatorline.h"
 #include "common/widgets/taborder.h"
 #include "connections/armstrip.h"
@@ -157,11 +159,8 @@ ForceReleaseController* DeploymentTab::forceRelease() const { return m_operation
 void DeploymentTab::setFamilyFile(FamilyFileWatcher& file)
 {
     m_registry->action(ActionId::LockFamilies)->setEnabled(true);
-    m_pages->addWindow(ActionId::LockFamilies, [this, &file] {
-        auto* dialog = new FamiliesDialog(file, *m_session, this);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        return dialog;
-    });
+    m_pages->addWindow(
+        ActionId::LockFamilies, [this, &file] { return deletedOnClose(new FamiliesDialog(file, *m_session, this)); });
     connect(&file, &FamilyFileWatcher::installed, this, [this] {
         if (deployment())
             deployment()->useNewFamilies();
@@ -263,20 +262,13 @@ void DeploymentTab::buildCentre()
         if (page == ActionId::FocusTable)
             findChild<LocksPage*>()->showList();
     });
-    content->addWidget(m_past->strip());
-    content->addWidget(m_pageBar->viewBar());
-    content->addWidget(m_pages->stack(), 1);
-    content->addWidget(m_connection->passwordForm(), 1);
+    addParts(content,
+        { m_past->strip(), m_pageBar->viewBar(), { m_pages->stack(), 1 }, { m_connection->passwordForm(), 1 } });
     auto* row = new QHBoxLayout;
-    row->addWidget(m_pageBar);
-    row->addLayout(content, 1);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_connection->armStrip());
-    layout->addLayout(row, 1);
-    layout->addWidget(separatorLine(this));
-    layout->addWidget(m_statusBar);
+    addParts(row, { m_pageBar, { content, 1 } });
+    auto* layout = flushLayout<QVBoxLayout>(this, 0);
+    addParts(layout, { m_connection->armStrip(), { row, 1 } });
+    addParts(layout, { separatorLine(this), m_statusBar });
 }
 
 void DeploymentTab::buildStatusBar()
@@ -569,8 +561,7 @@ void DeploymentTab::toggleBoard()
         m_board->close();
         return;
     }
-    m_board = new WallBoard(*m_session, *model(), this);
-    m_board->setAttribute(Qt::WA_DeleteOnClose);
+    m_board = deletedOnClose(new WallBoard(*m_session, *model(), this));
     m_board->addAction(m_registry->action(ActionId::WallBoard)); // its key closes it, too
     m_board->show();
 }

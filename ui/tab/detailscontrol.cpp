@@ -218,9 +218,8 @@ void DetailsControl::openValue(const SubjectLock& shown)
 
     const LockRecord& lock = shown.record;
     const bool isOnKnownNode = shown.hasHold && !lock.extras->votes;
-    auto* viewer = new ValueViewer(deployment, lock.key, m_context.window, lock.database,
-        isOnKnownNode ? m_context.session.status().nodeName(lock.node) : QString());
-    viewer->setAttribute(Qt::WA_DeleteOnClose);
+    auto* viewer = deletedOnClose(new ValueViewer(deployment, lock.key, m_context.window, lock.database,
+        isOnKnownNode ? m_context.session.status().nodeName(lock.node) : QString()));
     // Its value is that of this server, and must not stand there under the name of the next one.
     connect(&m_context.session, &Session::deploymentChanged, viewer, &QWidget::close);
     viewer->show();

@@ -6,6 +6,7 @@
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "connections/connector.h"
 #include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
@@ -89,8 +90,7 @@ Guide::Guide(const Session& session, Connector& connector, TableControl& table, 
 
 void Guide::ask(const JumpScope& scope)
 {
-    auto* dialog = new JumpDialog(scope.places, scope.tabs, m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new JumpDialog(scope.places, scope.tabs, m_window));
     connect(dialog, &JumpDialog::linkChosen, this, [this, openElsewhere = scope.openLink](const QString& text) {
         const Result<LockLink> link = parseLockLink(text);
         if (!link)

@@ -78,12 +78,9 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     , m_parts(parts)
 {
     setObjectName(QStringLiteral("locksPage"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    auto* layout = flushLayout<QVBoxLayout>(this, 0);
     layout->addLayout(buildToolBar());
-    layout->addWidget(separatorLine(this));
-    layout->addWidget(parts.answer);
+    addParts(layout, { separatorLine(this), parts.answer });
     parts.problems->setParent(this);
     buildGrouping();
     buildSplitters();
@@ -136,10 +133,8 @@ void LocksPage::showGrouping()
 QLayout* LocksPage::buildToolBar()
 {
     buildAlertButton(*m_parts.filter);
-    m_toolButtons = new QHBoxLayout;
-    m_toolButtons->setSpacing(6);
-    m_toolButtons->addWidget(m_parts.trends);
-    m_toolButtons->addStretch();
+    m_toolButtons = spacedLayout<QHBoxLayout>(6);
+    addParts(m_toolButtons, { m_parts.trends, boxStretch() });
     for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
@@ -152,8 +147,7 @@ QLayout* LocksPage::buildToolBar()
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
     m_toolBar->setContentsMargins(paneMargin, controlSpacing, paneMargin, controlSpacing);
     m_toolBar->setSpacing(8);
-    m_toolBar->addWidget(m_parts.filter, 1);
-    m_toolBar->addLayout(m_toolButtons);
+    addParts(m_toolBar, { { m_parts.filter, 1 }, m_toolButtons });
     return m_toolBar;
 }
 
@@ -178,9 +172,7 @@ void LocksPage::buildSplitters()
     m_details = buildDetails();
 
     auto* locks = new QWidget;
-    auto* column = new QVBoxLayout(locks);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = flushLayout<QVBoxLayout>(locks, 0);
     column->addWidget(m_parts.table, 1);
     column->addWidget(m_parts.filter->remarks()); // below the rows, so that it does not move them
     column->addWidget(m_parts.matches);

@@ -11,6 +11,7 @@
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
@@ -252,8 +253,7 @@ void OperationControl::openRestore(qint64 auditId)
         if (entries->isEmpty())
             return m_context.notice.showMessage(Tone::Warning, tr("The audit log no longer has this force-release."));
 
-        auto* dialog = new RestoreDialog(m_context.session, entries->constFirst(), m_context.window);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        auto* dialog = deletedOnClose(new RestoreDialog(m_context.session, entries->constFirst(), m_context.window));
         connect(&m_context.session, &Session::deploymentChanged, dialog, &QDialog::reject);
         connect(dialog->message(), &MessageStrip::messageShown, dialog, [this, dialog, entry = entries->constFirst()] {
             if (dialog->message()->tone() != Tone::Positive)
@@ -300,8 +300,7 @@ QWidget* OperationControl::makeAcquireDialog()
         if (shown->record.key == lock.key && shown->record.database == lock.database)
             start.hold = seenHoldOf(shown->record);
     }
-    auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new AcquireDialog(deployment, &m_held, start, m_context.window));
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
     connect(dialog, &AcquireDialog::acquired, this, [this, dialog](quint64 id) {
         // During a long wait, the user may have returned to the window and selected something else.

@@ -7,6 +7,7 @@
 #include "common/locktext.h"
 #include "common/session.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "past/gototimedialog.h"
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
@@ -118,8 +119,7 @@ void PastControl::askForTime()
 {
     if (m_reader->file().isEmpty())
         return; // neither a server nor a recording
-    auto* dialog = new GoToTimeDialog(m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new GoToTimeDialog(m_window));
     connect(dialog, &GoToTimeDialog::timeChosen, this, &PastControl::go);
     dialog->open();
 }

@@ -5,6 +5,7 @@
 #include "common/lockrequest.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/plaindialog.h"
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "discovery/findlocksdialog.h"
@@ -104,9 +105,8 @@ QWidget* ServerWindows::makeFindDialog()
 {
     if (!m_context.session.deployment())
         return nullptr;
-    auto* dialog
-        = new FindLocksDialog(m_context.session.deployment(), m_context.session.trace().problems(), m_context.window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(
+        new FindLocksDialog(m_context.session.deployment(), m_context.session.trace().problems(), m_context.window));
     connect(dialog, &FindLocksDialog::watchRequested, &m_connector, &Connector::watchOnly);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
     return dialog;

@@ -7,6 +7,7 @@
 #include "common/session.h"
 #include "common/settings.h"
 #include "common/style/motion.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/search/filtersearch.h"
 #include "locks/status/health.h"
@@ -100,8 +101,7 @@ void TableControl::buildOffers()
     constexpr int linesOfEmptyText = 8; // which the view centers by the same proportions
     layout->addStretch(2);
     layout->addSpacing(linesOfEmptyText * m_view->fontMetrics().height());
-    layout->addLayout(row);
-    layout->addStretch(3);
+    addParts(layout, { row, boxStretch(3) });
 }
 
 void TableControl::wireFilter()

@@ -2,6 +2,7 @@
 #include "trends/groupmetricspaint.h"
 
 #include "common/style/theme.h"
+#include "common/widgets/labels.h"
 #include "trends/activitychart.h"
 #include "trends/activitytext.h"
 #include "trends/groupmetricsmodel.h"
@@ -138,9 +139,7 @@ private:
         const ActivityRowText text(m_groups.table(), row);
         bool isFirst = true;
         const auto append = [&](const QString& words, const QColor& color, bool isBold, int gap) {
-            QFont font = m_view.font();
-            font.setBold(isBold);
-            painter.setFont(font);
+            painter.setFont(boldFont(m_view.font(), isBold));
             const int width = painter.fontMetrics().horizontalAdvance(words);
             if (isFirst || width + 2 * metricCellMargin < cell.width())
                 paintMetricText(painter, cell, Qt::AlignVCenter, words, color);

@@ -4,6 +4,8 @@
 #include "common/figure.h"
 #include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "trends/activitytext.h"
 #include "trends/trendpaint.h"
 
@@ -82,12 +84,7 @@ private:
             return { second.acquisitions, Tone::Info };
         return { second.waiting, urgencyTone(second.worst) };
     }
-    [[nodiscard]] QFont valueFont() const
-    {
-        QFont bold = font();
-        bold.setBold(true);
-        return bold;
-    }
+    [[nodiscard]] QFont valueFont() const { return boldFont(font()); }
     [[nodiscard]] int valueWidth() const
     {
         const QFontMetrics metrics(valueFont());
@@ -113,11 +110,8 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     m_waiting->setToolTip(
         tr("The clients that are known to wait. A dash means unknown, because clients that poll leave no sign."));
 
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(controlSpacing, 0, tightMargin, 0);
-    row->setSpacing(14);
-    row->addWidget(m_rate);
-    row->addWidget(m_waiting);
+    auto* row = paddedLayout<QHBoxLayout>(this, { controlSpacing, 0, tightMargin, 0 }, 14);
+    addParts(row, { m_rate, m_waiting });
 }
 
 void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)

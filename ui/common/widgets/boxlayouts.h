@@ -41,6 +41,14 @@ template <typename Box> Box* addParts(Box* box, std::initializer_list<BoxPart> p
     return box;
 }
 
+/// A layout to nest in another one, with `spacing` pixels between its parts.
+template <typename Box> [[nodiscard]] Box* spacedLayout(int spacing)
+{
+    auto* box = new Box;
+    box->setSpacing(spacing);
+    return box;
+}
+
 /// Gives `owner` a layout with these margins. A `spacing` of -1 is the style's.
 template <typename Box> Box* paddedLayout(QWidget* owner, const QMargins& margins, int spacing = -1)
 {

@@ -5,6 +5,7 @@
 #include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/elidedlabel.h"
+#include "common/widgets/labels.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -34,8 +35,7 @@ QString iconOf(Environment environment)
 
 QFont wordFont(const QWidget* widget)
 {
-    QFont font = widget->font();
-    font.setBold(true);
+    QFont font = boldFont(widget->font());
     font.setLetterSpacing(QFont::AbsoluteSpacing, 1);
     return font;
 }

@@ -42,12 +42,13 @@ QLabel* dialogHeading(const QString& text, QWidget* parent)
     return label;
 }
 
-void makeBold(QWidget* widget)
+QFont boldFont(QFont font, bool isBold)
 {
-    QFont font = widget->font();
-    font.setBold(true);
-    widget->setFont(font);
+    font.setBold(isBold);
+    return font;
 }
+
+void makeBold(QWidget* widget) { widget->setFont(boldFont(widget->font())); }
 
 void scaleFont(QWidget* widget, double factor)
 {

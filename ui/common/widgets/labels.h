@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+class QFont;
 class QLabel;
 class QLineEdit;
 class QString;
@@ -17,6 +18,8 @@ namespace lockscope {
 [[nodiscard]] QLabel* headingLabel(const QString& text, QWidget* parent = nullptr);
 /// The first line of a dialog. As in textLabel(), the text may contain a key.
 [[nodiscard]] QLabel* dialogHeading(const QString& text, QWidget* parent = nullptr);
+/// `font` in bold, or at normal weight if `isBold` is false.
+[[nodiscard]] QFont boldFont(QFont font, bool isBold = true);
 void makeBold(QWidget* widget);
 /// Multiplies the size of the widget's font.
 void scaleFont(QWidget* widget, double factor);

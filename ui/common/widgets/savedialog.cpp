@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/savedialog.h"
 
+#include "common/widgets/plaindialog.h"
 #include "deployment/outputguard.h"
 
 #include <QCoreApplication>
@@ -25,8 +26,7 @@ void showSaveRefusal(QWidget* window, const QString& title, const Error& refusal
 
 QFileDialog* openSaveDialog(QWidget* owner, const SaveRequest& request, std::function<void(const QString& file)> save)
 {
-    auto* dialog = new QFileDialog(owner->window(), request.title, QString(), request.nameFilter);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* dialog = deletedOnClose(new QFileDialog(owner->window(), request.title, QString(), request.nameFilter));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(request.defaultSuffix);
     dialog->selectFile(request.suggestedName);
