@@ -20,8 +20,7 @@ public:
     /// Made on first use: the file with mode 0600, its folder with mode 0700.
     explicit AuditAppender(QString file);
     ~AuditAppender();
-    AuditAppender(const AuditAppender&) = delete;
-    AuditAppender& operator=(const AuditAppender&) = delete;
+    Q_DISABLE_COPY(AuditAppender)
 
     /// All or none; answers their ids in order. An old value above maximumOldValueBytes is left out, and the entry says
     /// so.

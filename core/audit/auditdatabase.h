@@ -54,8 +54,7 @@ public:
 
     AuditDatabase();
     ~AuditDatabase();
-    AuditDatabase(const AuditDatabase&) = delete;
-    AuditDatabase& operator=(const AuditDatabase&) = delete;
+    Q_DISABLE_COPY(AuditDatabase)
 
     [[nodiscard]] Status open(const QString& file, Mode mode);
     /// All rows in one transaction that keeps other writers out; answers their ids.

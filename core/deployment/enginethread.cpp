@@ -10,8 +10,6 @@ EngineThread::EngineThread(DeploymentOptions options, std::shared_ptr<CommandGat
 {
 }
 
-EngineThread::~EngineThread() = default;
-
 void EngineThread::live()
 {
     EngineWorker worker(m_options, m_gate, m_mailbox);

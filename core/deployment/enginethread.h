@@ -12,7 +12,6 @@ class EngineThread final : public ObjectThread<EngineWorker> {
 public:
     /// `mailbox` outlives the thread.
     EngineThread(DeploymentOptions options, std::shared_ptr<CommandGate> gate, DeltaMailbox& mailbox);
-    ~EngineThread() override;
 
 Q_SIGNALS:
     void mastersChanged();

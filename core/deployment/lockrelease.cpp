@@ -74,8 +74,6 @@ LockRelease::LockRelease(Deployment& deployment, ReleaseReview review, const Opt
         chooseSamples();
 }
 
-LockRelease::~LockRelease() = default;
-
 qsizetype LockRelease::sentCount() const { return m_sender ? m_sender->done() : 0; }
 
 QList<QByteArray> LockRelease::keysUnderWay() const

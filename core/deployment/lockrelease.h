@@ -44,7 +44,6 @@ public:
     };
 
     LockRelease(Deployment& deployment, ReleaseReview review, const Options& options, QObject* parent = nullptr);
-    ~LockRelease() override;
 
     [[nodiscard]] const ReleaseReview& review() const { return m_review; }
     /// Changes the decision, and says so; only while Deciding.

@@ -67,8 +67,6 @@ RestoreBatch::RestoreBatch(Deployment& deployment, const QList<RestorableLock>& 
         m_items.append({ .lock = lock, .isSelected = !lock.isUnconfirmed });
 }
 
-RestoreBatch::~RestoreBatch() = default;
-
 void RestoreBatch::check()
 {
     if (isBusy())

@@ -43,7 +43,6 @@ public:
 
     /// If `deployment` is destroyed first, the batch stops. `onOtherServer`: see RestoreRequest.
     RestoreBatch(Deployment& deployment, const QList<RestorableLock>& locks, bool onOtherServer = false);
-    ~RestoreBatch() override;
 
     /// Reads the state of each lock without writing, and then returns to Ready. Ignored while the batch is busy.
     void check();

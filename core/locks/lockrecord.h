@@ -321,8 +321,7 @@ public:
             : LockRecord(std::move(value))
         {
         }
-        Node(const Node&) = delete;
-        Node& operator=(const Node&) = delete;
+        Q_DISABLE_COPY(Node)
 
         mutable QAtomicInt ref { 0 };
     };

@@ -64,8 +64,7 @@ public:
     [[nodiscard]] static Result<std::unique_ptr<SegmentWriter>> open(
         const QString& path, const RecordingLimits& limits, qint64 nowMs);
     ~SegmentWriter(); ///< closes the segment at the time of the last tick()
-    SegmentWriter(const SegmentWriter&) = delete;
-    SegmentWriter& operator=(const SegmentWriter&) = delete;
+    Q_DISABLE_COPY(SegmentWriter)
 
     /// Ends the segment, if there is one, and begins the next, where `wantedBytes` fit before the file's limit or else
     /// at the file's start. What can be read without the others begins here.

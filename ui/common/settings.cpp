@@ -173,8 +173,7 @@ public:
         read();
     }
     ~Store() { saveOrWarn(); }
-    Store(const Store&) = delete;
-    Store& operator=(const Store&) = delete;
+    Q_DISABLE_COPY(Store)
 
     [[nodiscard]] QVariant value(Setting setting) const
     {

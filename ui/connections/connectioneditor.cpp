@@ -109,8 +109,6 @@ ConnectionEditor::ConnectionEditor(
     resize(fitToScreen(*this, editorSize + QSize(0, keychainNote)));
 }
 
-ConnectionEditor::~ConnectionEditor() = default;
-
 void ConnectionEditor::build(const QStringList& groups)
 {
     m_environment->setObjectName(QStringLiteral("environment"));

@@ -37,7 +37,6 @@ public:
     /// `secrets` outlives it. A connection without an id is a new one.
     ConnectionEditor(
         const SavedConnection& connection, const QStringList& groups, SecretStore& secrets, QWidget* parent = nullptr);
-    ~ConnectionEditor() override;
 
     struct ConnectOptions {
         QStringList recentUris;

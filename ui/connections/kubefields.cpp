@@ -50,8 +50,6 @@ KubeFields::KubeFields(QWidget* parent)
     grid->setColumnStretch(3, 1);
 }
 
-KubeFields::~KubeFields() = default;
-
 void KubeFields::setSpec(const ConnectionSpec& spec)
 {
     const QSignalBlocker blocker(this);

@@ -20,7 +20,6 @@ class KubeFields final : public QWidget {
     Q_OBJECT
 public:
     explicit KubeFields(QWidget* parent = nullptr);
-    ~KubeFields() override;
 
     /// Shows the target and Secret of this connection, without emitting `changed`.
     void setSpec(const ConnectionSpec& spec);

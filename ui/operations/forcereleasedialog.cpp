@@ -113,8 +113,6 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : sizeForOneLock(options.isProduction())));
 }
 
-ForceReleaseDialog::~ForceReleaseDialog() = default;
-
 ForceReleaseDialog::Entries ForceReleaseDialog::entries() const { return { m_form->order(), m_act->act() }; }
 
 qsizetype ForceReleaseDialog::currentRow() const { return m_list ? m_list->currentLock().value_or(0) : 0; }

@@ -59,7 +59,6 @@ public:
     };
     /// `release` outlives the dialog. A review of several locks must be grouped by holder.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
-    ~ForceReleaseDialog() override;
 
     /// Why nothing may be sent at this moment (connection lost, read-only), or empty.
     void setRefusal(const QString& refusal);

@@ -31,8 +31,7 @@ public:
         if (m_changed)
             ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_former);
     }
-    EchoOff(const EchoOff&) = delete;
-    EchoOff& operator=(const EchoOff&) = delete;
+    Q_DISABLE_COPY(EchoOff)
 
 private:
     termios m_former {};

@@ -64,8 +64,6 @@ LockPage::LockPage(const LockRecord& past)
 {
 }
 
-LockPage::~LockPage() = default;
-
 void LockPage::startRelease(ReleaseReview review)
 {
     // The previous batch still records who acquires its locks next.

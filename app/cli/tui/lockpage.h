@@ -20,7 +20,6 @@ public:
         Deployment& deployment, const QList<LockRecord>& locks, const WatchStatus& status, const LockFilter& filter);
     LockPage(Deployment& deployment, const QByteArray& key); ///< that the watch does not know
     explicit LockPage(const LockRecord& past); ///< to be looked at only
-    ~LockPage() override;
 
     [[nodiscard]] LockId lock() const { return m_lock ? m_lock->id : LockId(); }
     [[nodiscard]] const QByteArray& key() const { return m_key; }

@@ -18,8 +18,7 @@ class SaveFile {
 public:
     explicit SaveFile(const QString& path);
     ~SaveFile(); ///< without commit() nothing has happened
-    SaveFile(const SaveFile&) = delete;
-    SaveFile& operator=(const SaveFile&) = delete;
+    Q_DISABLE_COPY(SaveFile)
 
     /// A failure is told by commit().
     void write(const QByteArray& bytes);

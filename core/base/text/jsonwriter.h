@@ -26,8 +26,7 @@ public:
         : m_first(isFirst)
     {
     }
-    JsonWriter(const JsonWriter&) = delete;
-    JsonWriter& operator=(const JsonWriter&) = delete;
+    Q_DISABLE_COPY(JsonWriter)
 
     /// What was written since the last call; the writer goes on behind it.
     [[nodiscard]] QByteArray take();

@@ -12,8 +12,6 @@ WorkerThread::WorkerThread(const RunPlan& plan, int number, Referee& referee)
 {
 }
 
-WorkerThread::~WorkerThread() = default;
-
 std::optional<Endpoint> WorkerThread::takeStranger()
 {
     const std::lock_guard guard(m_mutex);

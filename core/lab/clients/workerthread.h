@@ -12,7 +12,6 @@ class WorkerThread final : public ObjectThread<StressWorker> {
 public:
     /// All references outlive the thread.
     WorkerThread(const RunPlan& plan, int number, Referee& referee);
-    ~WorkerThread() override;
 
     /// A node of the cluster that nobody knows yet; told again as long as it is unknown.
     [[nodiscard]] std::optional<Endpoint> takeStranger();

@@ -74,8 +74,7 @@ public:
     {
     }
     virtual ~Fault() = default;
-    Fault(const Fault&) = delete;
-    Fault& operator=(const Fault&) = delete;
+    Q_DISABLE_COPY(Fault)
     [[nodiscard]] const FaultFacts& facts() const { return m_facts; }
     virtual void begin(FaultContext& context, const FaultOccurrence& occurrence) const = 0;
     virtual void end(FaultContext& context, const FaultOccurrence& occurrence) const;

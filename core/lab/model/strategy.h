@@ -117,8 +117,7 @@ public:
     {
     }
     virtual ~Strategy() = default;
-    Strategy(const Strategy&) = delete;
-    Strategy& operator=(const Strategy&) = delete;
+    Q_DISABLE_COPY(Strategy)
     [[nodiscard]] const StrategyFacts& facts() const { return m_facts; }
 
     virtual void begin(LockPhase phase, LockSession& session) const = 0;

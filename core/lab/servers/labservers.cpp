@@ -39,8 +39,6 @@ LabServers::LabServers(const StressConfig& config)
 {
 }
 
-LabServers::~LabServers() = default;
-
 void LabServers::open(UniqueFunction<void(Status)> handler)
 {
     m_opened = std::move(handler);

@@ -15,7 +15,6 @@ class LabServers final : public QObject {
 public:
     /// `config` outlives it; it is read from open() on, and has passed checkConfig() by then.
     explicit LabServers(const StressConfig& config);
-    ~LabServers() override;
 
     /// Starts sandboxes, finds the masters, connects to each of them. `handler` is called exactly once.
     void open(UniqueFunction<void(Status)> handler);

@@ -54,8 +54,7 @@ public:
     static_assert(sizeof(Slot) <= 40); // of a million each byte is a megabyte
 
     LockStore();
-    LockStore(const LockStore&) = delete;
-    LockStore& operator=(const LockStore&) = delete;
+    Q_DISABLE_COPY(LockStore)
 
     [[nodiscard]] size_t size() const { return m_size; }
     /// One past the highest slot ever used, for walking.
