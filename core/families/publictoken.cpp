@@ -87,9 +87,4 @@ QString publicOwnerText(const LockRecord& lock, QList<OwnerHint> hints)
     return ownerText(withJobName(std::move(hints), lock.extras->job));
 }
 
-QString publicOwnerText(const LockRecord& lock)
-{
-    return publicOwnerText(lock, FamilyRegistry::instance().ownerHints(lock.family, lock.token));
-}
-
 } // namespace lockscope

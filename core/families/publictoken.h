@@ -46,7 +46,5 @@ private:
 
 /// The text for LockExtras::owner, which every writer may copy: the allowed `hints` of the lock's token, and its job.
 [[nodiscard]] QString publicOwnerText(const LockRecord& lock, QList<OwnerHint> hints);
-/// The same, with the hints of FamilyRegistry::instance().
-[[nodiscard]] QString publicOwnerText(const LockRecord& lock);
 
 } // namespace lockscope

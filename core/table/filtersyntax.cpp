@@ -339,14 +339,6 @@ QString quotedFilterWord(const QString& word)
 
 QList<FilterClause> parseFilterClauses(const QString& text) { return FilterParser(text).parse(); }
 
-QStringList filterTermTexts(const QString& text)
-{
-    QStringList terms;
-    for (const FilterClause& clause : parseFilterClauses(text))
-        terms += clause.text;
-    return terms;
-}
-
 QString upgradedFilter(const QString& stored)
 {
     if (!hasFilterSyntaxError(stored))

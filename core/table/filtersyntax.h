@@ -53,8 +53,6 @@ struct FilterClause {
 /// and double quotes keep a value together. Text that looks like a condition but is not one yields a clause with an
 /// error. Family names are checked against FamilyRegistry::instance(). Thread-safe.
 [[nodiscard]] QList<FilterClause> parseFilterClauses(const QString& text);
-/// The terms as they were typed.
-[[nodiscard]] QStringList filterTermTexts(const QString& text);
 
 /// Earlier versions searched for any word that they did not understand. Returns a stored filter with those words in
 /// quotes, so that the filter keeps its meaning. A filter without syntax errors is returned unchanged.

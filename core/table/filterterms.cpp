@@ -76,8 +76,6 @@ QString exactHolderTerm(const QByteArray& holder)
 
 QString holderPrefixTerm(const QByteArray& prefix) { return QStringLiteral("holder==") + filterLiteral(prefix) + u'*'; }
 
-QString holderPartTerm(const QByteArray& part) { return QStringLiteral("holder:") + filterLiteral(part); }
-
 ExactPattern::ExactPattern(const QString& value)
 {
     const QByteArray typed = value.toUtf8();

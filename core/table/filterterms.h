@@ -19,8 +19,6 @@ namespace lockscope {
 [[nodiscard]] QString exactHolderTerm(const QByteArray& holder);
 /// `holder==worker-7:*`
 [[nodiscard]] QString holderPrefixTerm(const QByteArray& prefix);
-/// `holder:worker`: part of a token or owner, in any case.
-[[nodiscard]] QString holderPartTerm(const QByteArray& part);
 
 /// The value of an `==` term. Case matters, `*` outside quotes matches any bytes, and everything else is literal apart
 /// from the escapes of displayText().

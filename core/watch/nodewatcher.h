@@ -56,7 +56,6 @@ public:
     /// Everything of the status but rates and number of locks.
     void fillStatus(WatchStatus& status) const;
     [[nodiscard]] TrafficCounters traffic() const;
-    [[nodiscard]] quint64 eventsTotal() const { return m_eventsTotal; }
 
 Q_SIGNALS:
     void statusChanged();

@@ -771,8 +771,6 @@ QString LockTableModel::nodeName(const LockRecord& lock) const { return d->cells
 
 bool LockTableModel::hasSeveralFamilies() const { return d->cells.hasSeveralFamilies(); }
 
-LinkState LockTableModel::link() const { return d->cells.link(); }
-
 SteadyTime LockTableModel::now() const { return d->clock.now(); }
 
 int LockTableModel::rowCount(const QModelIndex& parent) const

@@ -100,7 +100,6 @@ public:
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< by the last delta
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const;
-    [[nodiscard]] LinkState link() const; ///< by the last delta
     // The same for searchLocks() and countFigures().
     [[nodiscard]] LockSearch search(const QString& typed) const;
     [[nodiscard]] LockCensus census() const;

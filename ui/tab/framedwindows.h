@@ -8,8 +8,6 @@
 #include <QPointer>
 #include <QWidget>
 
-class QWidget;
-
 namespace lockscope {
 
 /// What a main window opens acts where it acts, so it says so, too: every window and dialog below it, at any depth and

@@ -13,8 +13,6 @@
 #include "reports/cautiontext.h"
 #include "reports/countertext.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

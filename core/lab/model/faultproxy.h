@@ -11,8 +11,6 @@
 #include <memory>
 #include <vector>
 
-class QLocalSocket;
-
 namespace lockscope {
 
 /// Stands between the clients of a run and one server, on a loopback port of its own, and harms what passes: so that

@@ -209,24 +209,11 @@ void LockStore::remove(Slot& slot)
     m_free.push_back(id.slot);
 }
 
-void LockStore::clear()
-{
-    dropPostponed();
-    for (quint32 index = 0; index < m_slotCount; ++index) {
-        if (slot(index).alive)
-            remove(slot(index));
-        slot(index).dirty = false;
-    }
-    m_changed.clear();
-    m_removed.clear();
-    m_reset = true;
-}
-
 void LockStore::takeChanges(LockDelta& delta)
 {
     continueUpdates(slotsUpdatedPerDelta);
 
-    delta.reset = std::exchange(m_reset, false);
+    delta.reset = false;
     delta.removed = std::exchange(m_removed, {});
     delta.changed.reserve(m_changed.size());
     for (quint32 index : m_changed) {

@@ -117,13 +117,8 @@ public:
     /// Resets Slot::pass for all locks of `place`.
     void forgetPasses(const WatchedPlace& place);
     void remove(Slot& slot);
-    /// Forgets all; the next delta is a reset.
-    void clear();
 
-    [[nodiscard]] bool hasChanges() const
-    {
-        return m_reset || !m_changed.empty() || !m_removed.empty() || !m_postponed.empty();
-    }
+    [[nodiscard]] bool hasChanges() const { return !m_changed.empty() || !m_removed.empty() || !m_postponed.empty(); }
     /// Fills reset, removed and changed.
     void takeChanges(LockDelta& delta);
     /// Those that live now.
@@ -158,7 +153,6 @@ private:
     std::vector<Update> m_postponed; // oldest first
     std::vector<quint32> m_appliedUpdates; // by slot: how many of m_postponed it has had
     quint32 m_nextUpdated = 0; // no earlier slot awaits an update
-    bool m_reset = false;
 };
 
 /// One database on one master.

@@ -130,7 +130,8 @@ void FilterSyntaxTest::generatedTermsMatchExactly()
         const AlertFileContents rules = parseAlertFile("[rule a]\nfilter = " + both.toUtf8() + '\n');
         QVERIFY2((rules.faults + rules.filterErrors).isEmpty(), qPrintable(both));
         QVERIFY2(rules.rules.last().filter.accepts(lockOf(name, name), now), qPrintable(both));
-        QVERIFY2(matches(holderPartTerm(name), lockOf("k", 'x' + name + 'x')), qPrintable(both));
+        const QString literal = holderPrefixTerm(name).section(QStringLiteral("=="), 1).chopped(1); // holder==LITERAL*
+        QVERIFY2(matches(QStringLiteral("holder:") + literal, lockOf("k", 'x' + name + 'x')), qPrintable(both));
         const QByteArrayList others { name, name + '7', 'x' + name, name.toUpper(), name.toLower(), name.chopped(1),
             awkwardBytes(random) };
         for (const QByteArray& other : others) {

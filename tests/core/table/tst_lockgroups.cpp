@@ -171,7 +171,9 @@ void TestLockGroups::wordsOfOddNames()
         "\xf0\x9f\x94\x92" };
     for (const QByteArray& name : names) {
         const QString holder = lockGroupWord({ name, {}, 0, -1, 0, {} }, LockGrouping::Holder);
-        QCOMPARE(filterTermTexts(holder), QStringList(holder));
+        const auto clauses = parseFilterClauses(holder);
+        QCOMPARE(qsizetype(clauses.size()), 1);
+        QCOMPARE(clauses.front().text, holder);
         LockRecord lock = makeLock(0, name + ":1", name);
         QVERIFY2(LockFilter::parse(holder).accepts(lock, now), qPrintable(holder));
         const QString prefix = lockGroupWord({ name, {}, 0, -1, 0, {} }, LockGrouping::Prefix);

@@ -17,7 +17,6 @@ private Q_SLOTS:
     void cameAndWentIsNoChange();
     void slotIsUsedAgainWithANewGeneration();
     void postponedUpdatesReachEachEarlierLockOnce();
-    void clearIsAReset();
     void agreesWithANaiveModel();
     void prefetchAcceptsAnyKeys();
     void aLargeTableBecomesStaleInSteps();
@@ -133,22 +132,6 @@ void TestLockStore::postponedUpdatesReachEachEarlierLockOnce()
     const QHash<QByteArray, QByteArray> later { { "reused slot", "tb" }, { "new slot", "tb" }, { "last", "t" } };
     for (const SharedLock& lock : store.all())
         QCOMPARE(lock->token, later.value(lock->key, "tab"));
-}
-
-void TestLockStore::clearIsAReset()
-{
-    LockStore store;
-    store.insert(record("a"));
-    LockDelta delta;
-    store.takeChanges(delta);
-    store.clear();
-    QCOMPARE(store.size(), size_t(0));
-    store.insert(record("b"));
-    delta = {};
-    store.takeChanges(delta);
-    QVERIFY(delta.reset);
-    QVERIFY(delta.removed.empty());
-    QCOMPARE(delta.changed.size(), size_t(1));
 }
 
 void TestLockStore::agreesWithANaiveModel()
