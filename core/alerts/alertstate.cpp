@@ -306,12 +306,8 @@ QString standardAlertFile()
 
 Result<std::optional<QByteArray>> readAlertFile(const QString& path)
 {
-    if (path != QLatin1StringView("-") && !QFileInfo::exists(path))
-        return std::optional<QByteArray>();
-    Result<QByteArray> text = readText(path, 2 * maximumAlertFileBytes); // in UTF-16 it has twice as many bytes
-    if (!text)
-        return fail(text.error());
-    return std::optional(text->isNull() ? QByteArray("") : *text);
+    // In UTF-16 it has twice as many bytes.
+    return readTextIfPresent(path, 2 * maximumAlertFileBytes);
 }
 
 } // namespace lockscope

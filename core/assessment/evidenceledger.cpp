@@ -36,12 +36,6 @@ constexpr qsizetype mostStampedServers = 3;
 /// Of the stored entry with the process labels, which belong to no key.
 constexpr qint32 labelsDatabase = -1;
 
-bool endsLedgerHold(LockEventKind kind)
-{
-    return kind == LockEventKind::Released || kind == LockEventKind::Expired || kind == LockEventKind::Evicted
-        || kind == LockEventKind::Forgotten;
-}
-
 bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 {
     return std::ranges::any_of(one, [&other](quint64 id) { return other.contains(id); });
@@ -613,7 +607,7 @@ void EvidenceLedger::noteEndings(const LockDelta& delta)
         endAt(place, now.steady, false);
     }
     for (const LockEvent& event : delta.events) {
-        if (endsLedgerHold(event.kind))
+        if (endsLock(event.kind))
             endAt({ event.database, event.key }, now.steadyOf(event.atMs), true);
     }
 }

@@ -247,9 +247,7 @@ void EngineWorker::useMarks(const KeyMarks& marks)
 
 void EngineWorker::startWatch()
 {
-    WatchOptions options = m_options.watch;
-    options.commandTimeout = m_options.timeout;
-    m_watch = std::make_unique<WatchEngine>(*m_topology, m_gate, std::move(options));
+    m_watch = std::make_unique<WatchEngine>(*m_topology, m_gate, watchOptions());
     m_forced = std::make_unique<ForcedEndings>(m_options.auditFile);
     if (const std::shared_ptr<HoldHistory>& holds = m_options.watch.holds)
         m_learner = std::make_unique<HoldLearner>(holds, m_options.auditFile, [this] { return m_watch->status(); });
@@ -577,6 +575,13 @@ void EngineWorker::failSnapshots(const Error& error)
         completion.finish(fail(error));
 }
 
+WatchOptions EngineWorker::watchOptions() const
+{
+    WatchOptions options = m_options.watch;
+    options.commandTimeout = m_options.timeout;
+    return options;
+}
+
 void EngineWorker::discover(const DiscoveryOptions& options, Completion<DiscoveryReport> completion)
 {
     if (!m_topology)
@@ -589,9 +594,7 @@ void EngineWorker::discover(const DiscoveryOptions& options, Completion<Discover
         };
         return;
     }
-    WatchOptions watch = m_options.watch;
-    watch.commandTimeout = m_options.timeout;
-    m_discovery = std::make_unique<DiscoveryRound>(m_topology->map(), m_gate, options, watch);
+    m_discovery = std::make_unique<DiscoveryRound>(m_topology->map(), m_gate, options, watchOptions());
     m_discovery->start([this, completion = std::move(completion)](Result<DiscoveryReport> report) mutable {
         completion.finish(std::move(report));
         m_discovery.release()->deleteLater();
@@ -610,9 +613,7 @@ void EngineWorker::findKeys(const LockQuery& query, Milliseconds limit, Completi
         };
         return;
     }
-    WatchOptions watch = m_options.watch;
-    watch.commandTimeout = m_options.timeout;
-    m_keyFinder = std::make_unique<KeyFinder>(m_topology->map(), m_gate, watch, query);
+    m_keyFinder = std::make_unique<KeyFinder>(m_topology->map(), m_gate, watchOptions(), query);
     m_keyFinder->start(
         limit,
         [this](const QByteArray& key) {
@@ -641,10 +642,8 @@ void EngineWorker::examine(
               };
         return;
     }
-    WatchOptions watch = m_options.watch;
-    watch.commandTimeout = m_options.timeout;
     std::unique_ptr<DoctorRound>& round = options.capabilitiesOnly ? m_probe : m_examination;
-    round = std::make_unique<DoctorRound>(m_topology->map(), m_gate, options, watch);
+    round = std::make_unique<DoctorRound>(m_topology->map(), m_gate, options, watchOptions());
     if (m_specs.value(0).topology == Topology::Sentinel)
         round->setSentinels(m_specs.first());
     if (!options.capabilitiesOnly)

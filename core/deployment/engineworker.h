@@ -80,6 +80,7 @@ Q_SIGNALS:
     void drained();
 
 private:
+    [[nodiscard]] WatchOptions watchOptions() const;
     [[nodiscard]] Status startServers();
     [[nodiscard]] Status startSandbox();
     void readCommandFlags();

@@ -6,6 +6,7 @@
 #include "base/files/filefollower.h"
 #include "base/logging.h"
 #include "base/progresslog.h"
+#include "base/projection.h"
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
@@ -199,13 +200,7 @@ WriteAccess LiveDeployment::writeAccess() const { return d->gate->access(); }
 
 bool LiveDeployment::isSandbox() const { return d->options.specs.first().topology == Topology::Sandbox; }
 
-int LiveDeployment::quorumMasters() const
-{
-    int masters = 0;
-    for (const ConnectionSpec& spec : std::as_const(d->options.specs))
-        masters += spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
-    return masters;
-}
+int LiveDeployment::quorumMasters() const { return sumBy<int>(d->options.specs, &ConnectionSpec::serverCount); }
 
 std::optional<LockDelta> LiveDeployment::takeDelta()
 {

@@ -19,13 +19,8 @@ QString standardFamilyFile()
 
 Result<std::optional<QByteArray>> readFamilyFile(const QString& path)
 {
-    if (path != QLatin1StringView("-") && !QFileInfo::exists(path))
-        return std::optional<QByteArray>();
     // In UTF-16 it has twice as many bytes.
-    Result<QByteArray> text = readText(path, 2 * maximumFamilyFileBytes);
-    if (!text)
-        return fail(text.error());
-    return std::optional(text->isNull() ? QByteArray("") : *text);
+    return readTextIfPresent(path, 2 * maximumFamilyFileBytes);
 }
 
 FamilyFileWatcher::FamilyFileWatcher(QString path, QObject* parent)

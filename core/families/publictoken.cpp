@@ -63,10 +63,7 @@ QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
         return hints;
 
     // A random part protects the fingerprint, but not a code beside it, or the text inside a serialized value.
-    const auto valueOf = [&hints](const char* name) {
-        const auto found = std::ranges::find(hints, QByteArray(name), &OwnerHint::name);
-        return found == hints.end() ? QByteArray() : found->value.toUtf8();
-    };
+    const auto valueOf = [&hints](const char* name) { return hintValue(hints, name).toUtf8(); };
     const QByteArray host = valueOf("host");
     const bool isHolder = isNameOfHolder(m_bytes);
     const ProcessDoubt doubt = isHolder ? ProcessDoubt::None : doubtAboutProcess(m_bytes, host, valueOf("pid"));

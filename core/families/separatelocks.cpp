@@ -106,8 +106,7 @@ QString separateLockName(const LockRecord& record)
     if (!hasSeparateLocks(record))
         return {};
     const QList<OwnerHint> hints = FamilyRegistry::instance().ownerHints(record.family, record.token);
-    const auto name = std::ranges::find(hints, QByteArray("lock"), &OwnerHint::name);
-    return name == hints.end() ? QString() : name->value;
+    return hintValue(hints, "lock");
 }
 
 } // namespace lockscope

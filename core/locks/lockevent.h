@@ -20,6 +20,13 @@ enum class LockEventKind : quint8 {
 };
 [[nodiscard]] QLatin1StringView lockEventName(LockEventKind kind);
 
+/// Whether nobody holds the lock after it.
+[[nodiscard]] constexpr bool endsLock(LockEventKind kind)
+{
+    return kind == LockEventKind::Released || kind == LockEventKind::Expired || kind == LockEventKind::Evicted
+        || kind == LockEventKind::Forgotten;
+}
+
 /// How we came to know: the server named the change, or (tracking) the key alone; a read of that key, or a pass over
 /// the key space.
 enum class LockEventSource : quint8 { Notification, Verify, Pass, Tracking };

@@ -65,13 +65,6 @@ struct RecordedName {
     friend bool operator==(const RecordedName&, const RecordedName&) = default;
 };
 
-/// Whether nobody holds the lock after it.
-[[nodiscard]] constexpr bool endsLock(LockEventKind kind)
-{
-    return kind == LockEventKind::Released || kind == LockEventKind::Expired || kind == LockEventKind::Evicted
-        || kind == LockEventKind::Forgotten;
-}
-
 struct RecordedEvent {
     quint32 slot = 0;
     LockEventKind kind = LockEventKind::Found;

@@ -85,6 +85,8 @@ struct ConnectionSpec {
     /// The URI with the password as `***`; fit for titles, logs and settings. Read again it is the same without the
     /// password.
     [[nodiscard]] QString redactedUri() const;
+    /// The number of servers that this spec stands for: only a sandbox can have several.
+    [[nodiscard]] int serverCount() const { return topology == Topology::Sandbox ? sandbox.masters : 1; }
     /// Whether a password from elsewhere has its place here.
     [[nodiscard]] bool wantsPassword() const { return password.isEmpty() || isLoneWord; }
     /// One that comes from elsewhere: a file, the environment, a person.

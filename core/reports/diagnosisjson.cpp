@@ -28,11 +28,6 @@ namespace lockscope {
 
 namespace {
 
-void writeProblemCount(JsonWriter& json, const char* name, qint64 count)
-{
-    json.field(name, count < 0 ? std::nullopt : std::optional(count));
-}
-
 QLatin1StringView countBoundName(bool isExact)
 {
     return heldBoundName(isExact ? HeldBound::Exact : HeldBound::AtLeast);
@@ -77,18 +72,16 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
 
 void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 {
-    json.array("keys", problem.keys,
-        [&](const QByteArray& key) { json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key)); });
-    writeProblemCount(json, "key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
+    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.countField("key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
     json.field("key_count_bound", countBoundName(problem.isKeyCountExact));
-    writeProblemCount(json, "db", problem.database);
+    json.countField("db", problem.database);
     json.objects("locks", problem.locks, [&](const SharedLock& lock) {
         json.bytes("key", lock->key);
         json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
         json.fieldOrNull("token_fingerprint", PublicToken(*lock).fingerprint());
         json.fieldOrNull("job", lock->extras->job);
-        writeProblemCount(
-            json, "ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);
+        json.countField("ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);
     });
 }
 
@@ -118,12 +111,12 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     writeProblemHolder(json, lock, { now, incident.diagnosis.takenAtMs });
     // The locks of a group have the same liveness, but those of a finding need not.
     json.fieldOrNull("liveness", livenessName(lock || !problem.finding ? problem.verdict.liveness : Liveness::Unknown));
-    writeProblemCount(json, "waiters", problem.waiters);
+    json.countField("waiters", problem.waiters);
     json.fieldOrNull(
         "waiters_bound", problem.waiters < 0 ? QLatin1StringView() : countBoundName(problem.isWaiterCountExact));
-    writeProblemCount(json, "waiting", problem.waiting);
+    json.countField("waiting", problem.waiting);
     const bool isStanding = problem.isAboutCurrentHolds() || (problem.hasEnded() && lock);
-    writeProblemCount(json, "blocked_ms", isStanding && problem.isContended ? problem.verdict.heldFor.count() : -1);
+    json.countField("blocked_ms", isStanding && problem.isContended ? problem.verdict.heldFor.count() : -1);
     json.field("held_proven", problem.verdict.isAgeProven);
     json.field("presumed", problem.verdict.isPresumed);
     writeProblemTime(json, "started_at", problem.startedAtMs);
@@ -199,18 +192,17 @@ QByteArray incidentToJson(const Incident& incident)
     json.fieldOrNull("server", incident.server);
     json.timeField("taken_at", diagnosis.takenAtMs);
     json.field("result", answerName(answerOf(diagnosis)));
-    writeProblemCount(json, "current_count", diagnosis.counts().current);
-    writeProblemCount(
-        json, "unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
+    json.countField("current_count", diagnosis.counts().current);
+    json.countField("unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
     json.field("traced", diagnosis.wasTraced);
     json.fieldOrNull("trace_refusal", incident.traceRefusal);
-    writeProblemCount(json, "duration_ms", diagnosis.duration.count());
-    writeProblemCount(json, "traced_ms", diagnosis.tracedFor.count());
+    json.countField("duration_ms", diagnosis.duration.count());
+    json.countField("traced_ms", diagnosis.tracedFor.count());
     writeCoverage(json, diagnosis.coverage);
-    writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));
-    writeProblemCount(json, "possibly_stuck", qint64(diagnosis.otherSuspects));
-    writeProblemCount(json, "possible_locks", qint64(diagnosis.possibleLocks));
-    writeProblemCount(json, "non_locks", qint64(incident.nonLocks));
+    json.countField("lock_count", qint64(diagnosis.lockCount));
+    json.countField("possibly_stuck", qint64(diagnosis.otherSuspects));
+    json.countField("possible_locks", qint64(diagnosis.possibleLocks));
+    json.countField("non_locks", qint64(incident.nonLocks));
     writeMemory(json, diagnosis.memory.get());
     const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
     json.array("problems", counted.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });

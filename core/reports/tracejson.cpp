@@ -14,16 +14,9 @@ namespace lockscope {
 
 namespace {
 
-QString tracedUtf8(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
-
 void writeTracedTime(JsonWriter& json, QByteArrayView name, qint64 epochMs)
 {
     json.timeField(name, epochMs > 0 ? std::optional(epochMs) : std::nullopt);
-}
-
-void writeTracedCount(JsonWriter& json, QByteArrayView name, qint64 count)
-{
-    json.field(name, count < 0 ? std::nullopt : std::optional(count));
 }
 
 void writeTracedBound(JsonWriter& json, QByteArrayView name, bool isExact)
@@ -49,8 +42,8 @@ void writeTracedClients(JsonWriter& json, const TracedLock& lock)
     json.array("holders", lock.holders, writeTracedHolder);
     json.objects("waiters", lock.waiters, [&](const TracedWaiter& waiter) {
         writeTracedClient(json, waiter.client);
-        writeTracedCount(json, "attempts", waiter.attempts);
-        writeTracedCount(json, "waiting_ms", waiter.waitingMs);
+        json.countField("attempts", waiter.attempts);
+        json.countField("waiting_ms", waiter.waitingMs);
         json.field("style", QLatin1StringView(styles[size_t(waiter.style)]));
         json.field("waiting", waiter.isWaiting);
     });
@@ -61,32 +54,32 @@ void writeTracedLock(JsonWriter& json, const TracedLock& lock)
     static constexpr std::array states { "held", "free", "unknown" };
     json.beginObject();
     json.bytes("key", lock.key);
-    writeTracedCount(json, "db", lock.database);
+    json.countField("db", lock.database);
     json.fieldOrNull("node", lock.node);
     json.fieldOrNull("family", lock.family);
     json.field("recognised", lock.isRecognised);
     json.field("state", QLatin1StringView(states[size_t(lock.state)]));
-    writeTracedCount(json, "held_ms", lock.heldMs.value_or(-1));
+    json.countField("held_ms", lock.heldMs.value_or(-1));
     json.fieldOrNull(
         "held_bound", lock.heldMs ? QString::fromLatin1(lock.isHeldExact ? "exact" : "at_least") : QString());
-    writeTracedCount(json, "ttl_ms", lock.ttlMs.value_or(-1));
-    writeTracedCount(json, "idle_s", lock.idleSeconds);
-    writeTracedCount(json, "acquisitions", lock.acquisitions);
-    writeTracedCount(json, "renewals", lock.renewals);
-    writeTracedCount(json, "failed_attempts", lock.failedAttempts);
-    writeTracedCount(json, "queued", lock.queued);
-    writeTracedCount(json, "waiter_count", lock.waiterTotal());
+    json.countField("ttl_ms", lock.ttlMs.value_or(-1));
+    json.countField("idle_s", lock.idleSeconds);
+    json.countField("acquisitions", lock.acquisitions);
+    json.countField("renewals", lock.renewals);
+    json.countField("failed_attempts", lock.failedAttempts);
+    json.countField("queued", lock.queued);
+    json.countField("waiter_count", lock.waiterTotal());
     writeTracedBound(json, "waiters_bound", lock.isWaiterCountExact);
-    writeTracedCount(json, "waiting", lock.waitingCount);
-    writeTracedCount(json, "wait_total_ms", lock.waitTotalMs);
-    writeTracedCount(json, "wait_max_ms", lock.waitMaxMs);
+    json.countField("waiting", lock.waitingCount);
+    json.countField("wait_total_ms", lock.waitTotalMs);
+    json.countField("wait_max_ms", lock.waitMaxMs);
     writeTracedClients(json, lock);
     json.endObject();
 }
 
 void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<TracedClient>& clients)
 {
-    json.array(name, clients, [&](const TracedClient& client) { json.string(tracedUtf8(client.address)); });
+    json.array(name, clients, [&](const TracedClient& client) { json.string(utf8OrDisplayText(client.address)); });
 }
 
 void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
@@ -95,14 +88,14 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
     json.field("kind", traceKindName(finding.kind));
     json.field("severity", traceSeverityName(finding.severity));
     json.field("certainty", traceCertaintyName(finding.certainty));
-    writeTracedCount(json, "db", finding.database);
-    json.array("keys", finding.keys, [&](const QByteArray& key) { json.string(tracedUtf8(key)); });
-    writeTracedCount(json, "key_count", finding.keyTotal());
+    json.countField("db", finding.database);
+    json.array("keys", finding.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.countField("key_count", finding.keyTotal());
     writeTracedAddresses(json, "clients", finding.clients);
     json.field("more_clients", finding.hasMoreClients);
     writeTracedAddresses(json, "victims", finding.victims);
     json.field("more_victims", finding.hasMoreVictims);
-    writeTracedCount(json, "count", finding.count);
+    json.countField("count", finding.count);
     writeTracedBound(json, "count_bound", finding.isKeyCountExact);
     json.field("evidence", finding.evidence);
     json.field("fix", finding.fix);
@@ -110,8 +103,8 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
         writeTracedClient(json, step.client);
         json.bytes("holds", step.holds);
         json.bytes("waits_for", step.waitsFor);
-        writeTracedCount(json, "holds_db", step.holdsDatabase < 0 ? finding.database : step.holdsDatabase);
-        writeTracedCount(json, "waits_for_db", step.waitsForDatabase < 0 ? finding.database : step.waitsForDatabase);
+        json.countField("holds_db", step.holdsDatabase < 0 ? finding.database : step.holdsDatabase);
+        json.countField("waits_for_db", step.waitsForDatabase < 0 ? finding.database : step.waitsForDatabase);
     });
     json.endObject();
 }
@@ -123,8 +116,8 @@ void writeFurtherProblem(JsonWriter& json, const Problem& problem)
     json.field("rule", ruleName(problem.rule));
     json.field("severity", traceSeverityName(problem.severity));
     json.field("certainty", traceCertaintyName(problem.certainty));
-    writeTracedCount(json, "db", problem.database);
-    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(tracedUtf8(key)); });
+    json.countField("db", problem.database);
+    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
     json.field("summary", problemSummary(problem));
     json.endObject();
 }
@@ -133,12 +126,12 @@ void writeFurtherProblem(JsonWriter& json, const Problem& problem)
 
 void writeTracedClient(JsonWriter& json, const TracedClient& client)
 {
-    json.field("addr", tracedUtf8(client.address));
-    json.fieldOrNull("name", client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
+    json.field("addr", utf8OrDisplayText(client.address));
+    json.fieldOrNull("name", client.host.isEmpty() ? utf8OrDisplayText(client.name) : client.host);
     json.fieldOrNull("host", client.host);
-    json.fieldOrNull("client_name", tracedUtf8(client.name));
-    json.fieldOrNull("library", tracedUtf8(client.library));
-    json.fieldOrNull("thread", tracedUtf8(client.thread));
+    json.fieldOrNull("client_name", utf8OrDisplayText(client.name));
+    json.fieldOrNull("library", utf8OrDisplayText(client.library));
+    json.fieldOrNull("thread", utf8OrDisplayText(client.thread));
 }
 
 void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder)
@@ -161,14 +154,14 @@ QByteArray traceToJson(const TraceReport& report, const ProblemReport& further)
     json.fieldOrNull("stopped_because", traceStopName(report.stop));
     json.fieldOrNull("stop_detail", report.stopDetail);
     writeTracedTime(json, "started_at", report.startedMs);
-    writeTracedCount(json, "duration_ms", report.durationMs);
+    json.countField("duration_ms", report.durationMs);
     json.array("nodes", report.nodes);
-    writeTracedCount(json, "commands", report.commands);
-    writeTracedCount(json, "bytes", report.bytes);
-    writeTracedCount(json, "skipped_lines", report.skippedLines);
-    writeTracedCount(json, "omitted_locks", report.omittedLocks);
-    writeTracedCount(json, "omitted_findings", report.omittedFindings);
-    writeTracedCount(json, "audit_id", report.auditId > 0 ? report.auditId : -1);
+    json.countField("commands", report.commands);
+    json.countField("bytes", report.bytes);
+    json.countField("skipped_lines", report.skippedLines);
+    json.countField("omitted_locks", report.omittedLocks);
+    json.countField("omitted_findings", report.omittedFindings);
+    json.countField("audit_id", report.auditId > 0 ? report.auditId : -1);
     json.array("locks", report.locks, writeTracedLock);
     json.array("findings", report.findings, writeTraceFinding);
     json.array("further_problems", further.problems, writeFurtherProblem);

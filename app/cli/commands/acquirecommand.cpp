@@ -143,12 +143,9 @@ Status AcquireCommand::takeRest(const QStringList& rest)
 
 Result<int> AcquireCommand::run(Session& session)
 {
-    invocation().deployment.watchLocks = false;
     session.signalWatcher().catchUserSignals();
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     AcquireRequest request;
     request.key = invocation().key();
     request.token = m_token.value_or(QByteArray());

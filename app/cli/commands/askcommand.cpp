@@ -103,11 +103,8 @@ void AskCommand::tell(Session& session, const AskReport& report, std::optional<b
 
 Result<int> AskCommand::run(Session& session)
 {
-    invocation().deployment.watchLocks = false;
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     const Result<LockInspection> before = session.await(session.deployment().inspect({ invocation().key() }));
     if (!before)
         return fail(before.error());

@@ -47,11 +47,8 @@ private:
 
 Result<int> ExtendCommand::run(Session& session)
 {
-    invocation().deployment.watchLocks = false;
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     findTypedToken(session, *m_token);
     const ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
     const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));

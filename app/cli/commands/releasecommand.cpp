@@ -50,11 +50,8 @@ private:
 
 Result<int> ReleaseCommand::run(Session& session)
 {
-    invocation().deployment.watchLocks = false;
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     findTypedToken(session, *m_token);
     ReleaseRequest request { invocation().key(), *m_token, {}, auditReason(invocation()) };
     request.asItsLibrary = true;

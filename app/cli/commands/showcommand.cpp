@@ -378,11 +378,8 @@ Result<int> ShowCommand::writeFreeKey(Session& session, const ReleaseImpact& imp
 
 Result<int> ShowCommand::run(Session& session)
 {
-    invocation().deployment.watchLocks = false;
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     session.noteCoverage(session.consultMemory());
     const Result<ReleaseImpact> impact = session.await(session.deployment().assess({ invocation().key() }));
     if (!impact)

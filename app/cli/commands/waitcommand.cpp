@@ -127,11 +127,8 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
 Result<int> WaitCommand::run(Session& session)
 {
     m_begunAt = SystemClock::instance().now();
-    invocation().deployment.watchLocks = false;
-    if (const Status opened = session.open(); !opened)
+    if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
-        return fail(found.error());
     // Before the first read, so that the search cannot outdate the answer. For a script, a free key is normal.
     constexpr Milliseconds longestSearchInScript { 100 };
     noteIfKeyIsMissing(session, session.streams().outIsTerminal ? longestSimilarSearch : longestSearchInScript);

@@ -3,6 +3,7 @@
 
 #include "base/config/typedbytes.h"
 #include "base/files/secretfile.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "cli/session/terminalprompt.h"
 #include "connections/givenpassword.h"
@@ -43,9 +44,7 @@ Result<QList<FamilyId>> familyIds(const QStringList& names)
 /// Several masters hold a Redlock, and one master holds an own lock of any other family.
 Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& specs)
 {
-    int masters = 0;
-    for (const ConnectionSpec& spec : specs)
-        masters += spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
+    const int masters = sumBy<int>(specs, &ConnectionSpec::serverCount);
     for (const QString& name : names) {
         if (ownLockFamilies().contains(name.toUtf8()) && masters > 1)
             return usage(

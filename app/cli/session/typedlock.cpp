@@ -75,6 +75,14 @@ Status findTypedKey(Session& session)
     return isShortened(typed) ? findShortenedKey(session, typed) : Status();
 }
 
+Status openForTypedKey(Session& session)
+{
+    session.invocation().deployment.watchLocks = false;
+    if (const Status opened = session.open(); !opened)
+        return opened;
+    return findTypedKey(session);
+}
+
 void findTypedToken(Session& session, QByteArray& token)
 {
     // Any other token may be the text of a serialized one.

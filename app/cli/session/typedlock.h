@@ -13,6 +13,8 @@ namespace lockscope::cli {
 [[nodiscard]] Status findTypedKey(Session& session);
 /// The same for a token, against those that hold the lock now.
 void findTypedToken(Session& session, QByteArray& token);
+/// Opens the session without watching locks, for a command about one key, and then calls findTypedKey().
+[[nodiscard]] Status openForTypedKey(Session& session);
 
 /// The token of a holder that `typed` shows; else `typed`.
 [[nodiscard]] QByteArray heldTokenMeant(const LockInspection& seen, const QByteArray& typed);

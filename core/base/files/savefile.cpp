@@ -3,6 +3,7 @@
 
 #include "base/platform/filesystem.h"
 #include "base/randomtoken.h"
+#include "base/text/processname.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -15,7 +16,6 @@
 #include <cstring>
 
 #include <fcntl.h>
-#include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -36,16 +36,6 @@ QByteArray folderOf(const QByteArray& file)
 {
     const qsizetype slash = file.lastIndexOf('/');
     return slash < 0 ? QByteArray(".") : file.first(std::max<qsizetype>(slash, 1));
-}
-
-QString userName(uid_t user)
-{
-    passwd entry {};
-    passwd* found = nullptr;
-    std::array<char, 4096> buffer {};
-    if (getpwuid_r(user, &entry, buffer.data(), buffer.size(), &found) == 0 && found)
-        return QString::fromLocal8Bit(found->pw_name);
-    return QString::number(user);
 }
 
 bool mayAccess(const QByteArray& path, int how)
@@ -76,13 +66,13 @@ QString whoseText(const QByteArray& target)
     if (::stat(target.constData(), &found) == 0 && !mayAccess(target, W_OK)) {
         if (found.st_uid != ::geteuid())
             return SavingText::tr("the file belongs to %1, and you do not have permission to change it")
-                .arg(userName(found.st_uid));
+                .arg(accountName(found.st_uid));
         return SavingText::tr("the file is write-protected");
     }
     if (::stat(folder.constData(), &found) == 0 && !mayAccess(folder, W_OK | X_OK)) {
         if (found.st_uid != ::geteuid())
             return SavingText::tr("the folder belongs to %1, and you do not have permission to write there")
-                .arg(userName(found.st_uid));
+                .arg(accountName(found.st_uid));
         return SavingText::tr("the folder is read-only");
     }
     return SavingText::tr("the operating system does not allow the file to be replaced");

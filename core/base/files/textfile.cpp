@@ -219,6 +219,16 @@ QByteArray plainText(QByteArrayView bytes)
     return text;
 }
 
+Result<std::optional<QByteArray>> readTextIfPresent(const QString& path, qint64 largest)
+{
+    if (path != QLatin1StringView("-") && !QFileInfo::exists(path))
+        return std::optional<QByteArray>();
+    Result<QByteArray> text = readText(path, largest);
+    if (!text)
+        return fail(text.error());
+    return std::optional(text->isNull() ? QByteArray("") : *text);
+}
+
 QString unseenIn(QByteArrayView text)
 {
     // Mostly there is nothing but ASCII.

@@ -5,6 +5,8 @@
 
 #include <QJsonDocument>
 
+#include <optional>
+
 namespace lockscope {
 
 // The one reader of text: for every file that people write, and for standard input.
@@ -15,6 +17,10 @@ enum class TextPart : quint8 { Whole, FirstLine };
 /// The text of a file as plainText() makes it; `-` is standard input. Blocks. Errors: Unreadable, with the file's name
 /// and the cause: not there, not yours, a folder, or more than `largest` bytes.
 [[nodiscard]] Result<QByteArray> readText(const QString& path, qint64 largest, TextPart part = TextPart::Whole);
+
+/// As readText(), but a file that does not exist is no error and has no value. An empty file gives a text that is not
+/// null.
+[[nodiscard]] Result<std::optional<QByteArray>> readTextIfPresent(const QString& path, qint64 largest);
 
 /// Text of any editor and system in one form: UTF-8 without a byte-order mark, lines that end with `\n`. UTF-16 and
 /// UTF-32 are known by their marks, UTF-16 also without one. Bytes that are none of these stay as they are.

@@ -115,6 +115,11 @@ bool isUtf8(QByteArrayView bytes)
     return !decoder.hasError();
 }
 
+QString utf8OrDisplayText(const QByteArray& bytes)
+{
+    return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes);
+}
+
 QString redisCliQuoted(QByteArrayView bytes)
 {
     QString text(QLatin1Char('"'));

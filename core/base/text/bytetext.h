@@ -17,6 +17,9 @@ namespace lockscope {
 [[nodiscard]] QString unmaskedText(QByteArrayView bytes);
 /// Whether the bytes are valid UTF-8 (JSON: `key` against `key_base64`).
 [[nodiscard]] bool isUtf8(QByteArrayView bytes);
+/// Valid UTF-8 unchanged, and other bytes as displayText() shows them: for JSON values without a `_base64` form.
+[[nodiscard]] QString utf8OrDisplayText(const QByteArray& bytes);
+
 /// As an argument of redis-cli in an interactive session: `"…"` with \xHH escapes.
 [[nodiscard]] QString redisCliQuoted(QByteArrayView bytes);
 /// Short stable fingerprint of a token for logs and confirmations: first 8 hexadecimal digits of its SHA-256.

@@ -63,6 +63,11 @@ public:
         name(fieldName);
         text.isEmpty() ? null() : string(text);
     }
+    /// Writes null for a negative `count`, which stands for an unknown one.
+    template <class Name> Q_ALWAYS_INLINE void countField(const Name& fieldName, qint64 count)
+    {
+        field(fieldName, count < 0 ? std::nullopt : std::optional(count));
+    }
     /// Writes a time as time() does, or null.
     template <class Name> Q_ALWAYS_INLINE void timeField(const Name& fieldName, std::optional<qint64> epochMs)
     {

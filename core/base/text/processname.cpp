@@ -29,14 +29,16 @@ QByteArray plainWord(const QString& name)
 
 } // namespace
 
-QString accountName()
+QString accountName() { return accountName(getuid()); }
+
+QString accountName(uid_t user)
 {
     passwd entry {};
     passwd* found = nullptr;
     std::array<char, 4096> buffer {};
-    if (getpwuid_r(getuid(), &entry, buffer.data(), buffer.size(), &found) == 0 && found)
+    if (getpwuid_r(user, &entry, buffer.data(), buffer.size(), &found) == 0 && found)
         return QString::fromLocal8Bit(found->pw_name);
-    return QString::number(getuid());
+    return QString::number(user);
 }
 
 QByteArray processName()

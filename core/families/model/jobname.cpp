@@ -2,6 +2,7 @@
 #include "families/model/jobname.h"
 
 #include "base/text/bytetext.h"
+#include "families/model/ownerhints.h"
 #include "redis/link/connection.h"
 
 #include <QCoreApplication>
@@ -85,10 +86,6 @@ QList<OwnerHint> withJobName(QList<OwnerHint> hints, const QString& job)
     return hints;
 }
 
-QString jobNameOf(const QList<OwnerHint>& hints)
-{
-    const auto found = std::ranges::find(hints, QByteArray(jobNameHint), &OwnerHint::name);
-    return found == hints.end() ? QString() : found->value;
-}
+QString jobNameOf(const QList<OwnerHint>& hints) { return hintValue(hints, jobNameHint); }
 
 } // namespace lockscope

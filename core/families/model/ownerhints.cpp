@@ -200,6 +200,12 @@ QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
     return hints;
 }
 
+QString hintValue(const QList<OwnerHint>& hints, QByteArrayView name)
+{
+    const OwnerHint* hint = findBy(hints, name, &OwnerHint::name);
+    return hint ? hint->value : QString();
+}
+
 void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more)
 {
     for (const OwnerHint& hint : more) {
@@ -237,10 +243,7 @@ QString ownerText(const QList<OwnerHint>& hints)
 
 QByteArray processKeyOf(const QByteArray& token, const QList<OwnerHint>& hints)
 {
-    const auto valueOf = [&hints](const char* name) {
-        const auto found = std::ranges::find(hints, QByteArray(name), &OwnerHint::name);
-        return found == hints.end() ? QByteArray() : found->value.toUtf8();
-    };
+    const auto valueOf = [&hints](const char* name) { return hintValue(hints, name).toUtf8(); };
     const QByteArray prefix = processKeyPrefix.toByteArray();
     // A process ID alone is not enough: in containers, most processes have the same one.
     if (const QByteArray host = valueOf("host"), pid = valueOf("pid"); !host.isEmpty() && !pid.isEmpty())

@@ -9,6 +9,9 @@ namespace lockscope {
 /// What any token can tell of its holder by its shape alone, whatever the family. Random tokens tell nothing.
 [[nodiscard]] QList<OwnerHint> ownerHintsByShape(const QByteArray& token);
 
+/// The value of the first hint with this name, or an empty text.
+[[nodiscard]] QString hintValue(const QList<OwnerHint>& hints, QByteArrayView name);
+
 /// Adds those of `more` whose names are not among `hints` yet.
 void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more);
 

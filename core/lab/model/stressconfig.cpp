@@ -2,6 +2,7 @@
 #include "lab/model/stressconfig.h"
 
 #include "base/config/typedduration.h"
+#include "base/projection.h"
 #include "base/text/plural.h"
 #include "base/text/programtext.h"
 #include "lab/model/fault.h"
@@ -130,13 +131,7 @@ bool StressConfig::isSandbox() const
     });
 }
 
-int StressConfig::masterCount() const
-{
-    int nodes = 0;
-    for (const ConnectionSpec& server : servers)
-        nodes += server.topology == Topology::Sandbox ? server.sandbox.masters : 1;
-    return nodes;
-}
+int StressConfig::masterCount() const { return sumBy<int>(servers, &ConnectionSpec::serverCount); }
 
 bool StressConfig::isFollowed() const
 {

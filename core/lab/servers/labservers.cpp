@@ -52,7 +52,7 @@ void LabServers::open(UniqueFunction<void(Status)> handler)
 void LabServers::openFixed()
 {
     for (const ConnectionSpec& spec : m_config.servers) {
-        const int count = spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
+        const int count = spec.serverCount();
         for (int i = 0; i < count; ++i) {
             if (Status added = add(spec); !added)
                 return finishOpening(std::move(added));

@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/names/namequery.h"
 
+#include "base/text/letters.h"
+
 namespace lockscope {
 
 namespace {
 
-constexpr bool isQueryDigit(char c) { return c >= '0' && c <= '9'; }
-constexpr bool isQueryUpper(char c) { return c >= 'A' && c <= 'Z'; }
-constexpr bool isQueryLower(char c) { return c >= 'a' && c <= 'z'; }
 constexpr bool isQueryAscii(char c) { return quint8(c) < 0x80; }
-constexpr char queryLowered(char c) { return isQueryUpper(c) ? char(c - 'A' + 'a') : c; }
+constexpr char queryLowered(char c) { return isCapital(c) ? char(c - 'A' + 'a') : c; }
 
-constexpr bool isQuerySeparator(char c)
-{
-    return isQueryAscii(c) && !isQueryDigit(c) && !isQueryUpper(c) && !isQueryLower(c);
-}
+constexpr bool isQuerySeparator(char c) { return isQueryAscii(c) && !isDigit(c) && !isCapital(c) && !isSmall(c); }
 
 /// Whether a word begins or ends before the byte at `at`.
 bool isQueryBoundary(QByteArrayView text, qsizetype at)
@@ -23,17 +19,16 @@ bool isQueryBoundary(QByteArrayView text, qsizetype at)
         return true;
     const char before = text[at - 1];
     const char after = text[at];
-    const bool endsAcronym = isQueryUpper(before) && at + 1 < text.size() && isQueryLower(text[at + 1]);
-    return isQuerySeparator(before) || isQuerySeparator(after) || isQueryDigit(before) != isQueryDigit(after)
-        || isQueryAscii(before) != isQueryAscii(after)
-        || (isQueryUpper(after) && (isQueryLower(before) || endsAcronym));
+    const bool endsAcronym = isCapital(before) && at + 1 < text.size() && isSmall(text[at + 1]);
+    return isQuerySeparator(before) || isQuerySeparator(after) || isDigit(before) != isDigit(after)
+        || isQueryAscii(before) != isQueryAscii(after) || (isCapital(after) && (isSmall(before) || endsAcronym));
 }
 
 QByteArray caselessGlobOf(QByteArrayView letters)
 {
     QByteArray glob;
     for (const char c : letters)
-        glob += isQueryLower(c) ? QByteArray("[") + c + char(c - 'a' + 'A') + ']' : QByteArray(1, c);
+        glob += isSmall(c) ? QByteArray("[") + c + char(c - 'a' + 'A') + ']' : QByteArray(1, c);
     return glob;
 }
 
@@ -48,7 +43,7 @@ NameQuery::NameQuery(const QByteArray& name)
             continue;
         if (isQueryBoundary(name, i)) {
             word.clear();
-            if (isQueryDigit(c) && !m_folded.isEmpty() && isQueryDigit(m_folded.back()))
+            if (isDigit(c) && !m_folded.isEmpty() && isDigit(m_folded.back()))
                 m_folded += ' ';
         }
         word += queryLowered(c);
@@ -65,7 +60,7 @@ qsizetype NameQuery::endOfMatch(QByteArrayView text, qsizetype start) const
     char previous = 0;
     for (const char wanted : m_folded) {
         const qsizetype before = at;
-        if (!isQueryDigit(previous) || !isQueryDigit(wanted)) {
+        if (!isDigit(previous) || !isDigit(wanted)) {
             while (at < text.size() && isQuerySeparator(text[at]))
                 ++at;
         }
@@ -97,7 +92,7 @@ QByteArray NameQuery::serverGlob() const
 {
     const QByteArrayView word = m_longestWord;
     // A number or a word in another script is never split.
-    if (word.size() < 3 || !isQueryLower(word.front()))
+    if (word.size() < 3 || !isSmall(word.front()))
         return '*' + caselessGlobOf(word) + '*';
     return '*' + caselessGlobOf(word.first(2)) + '*' + caselessGlobOf(word.last(word.size() > 3 ? 2 : 1)) + '*';
 }

@@ -24,11 +24,6 @@ struct ContentionText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Contention)
 };
 
-QString contentionJsonText(const QByteArray& bytes)
-{
-    return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes);
-}
-
 void writeContentionFigures(JsonWriter& json, const ContentionFigures& figures)
 {
     json.field("holds", figures.holds);
@@ -48,10 +43,10 @@ void writeContentionFigures(JsonWriter& json, const ContentionFigures& figures)
 void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
 {
     json.beginObject();
-    json.field("group", contentionJsonText(group.pattern));
+    json.field("group", utf8OrDisplayText(group.pattern));
     json.field("db", group.database);
     json.field("key_count", group.keyCount);
-    json.field("top_key", contentionJsonText(group.topKey.key));
+    json.field("top_key", utf8OrDisplayText(group.topKey.key));
     writeContentionFigures(json, group.figures);
 
     json.fieldOrNull("cause", contentionCauseName(group.cause));
@@ -59,8 +54,8 @@ void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
     json.fieldOrNull("fix", group.nextStep);
 
     json.objects("hosts", group.hosts, [&](const ContentionClient& host) {
-        json.field("host", contentionJsonText(host.who.ip()));
-        json.fieldOrNull("name", host.who.host.isEmpty() ? contentionJsonText(host.who.name) : host.who.host);
+        json.field("host", utf8OrDisplayText(host.who.ip()));
+        json.fieldOrNull("name", host.who.host.isEmpty() ? utf8OrDisplayText(host.who.name) : host.who.host);
         writeContentionFigures(json, host.figures);
     });
     json.field("more_hosts", group.hasMoreHosts);

@@ -27,8 +27,6 @@ constexpr int longestGroupName = 1000;
 
 bool isOtherGroup(const GroupSummary& group) { return group.pattern.isEmpty(); }
 
-QString groupJsonText(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
-
 /// A semaphore follows the rules of a mutex, but is none.
 QLatin1StringView groupRoleCell(const GroupSummary& group)
 {
@@ -95,14 +93,14 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         other - groups.begin() >= listed.size() && other != groups.end())
         listed.last() = *other;
     json.objects("groups", listed, [&](const Listed& group) {
-        json.field("pattern", isOtherGroup(group) ? QStringLiteral("other") : groupJsonText(group.pattern));
+        json.field("pattern", isOtherGroup(group) ? QStringLiteral("other") : utf8OrDisplayText(group.pattern));
         write("db", group.database);
         json.field("related", group.isRelated);
         json.field("result", groupResultName(group.result));
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
         json.fieldOrNull("name", group.result == GroupResult::Unverified ? group.lead.name : QString());
-        json.array("keys", group.keys, [&](const QByteArray& key) { json.string(groupJsonText(key)); });
+        json.array("keys", group.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
         json.field("semaphore", group.isSemaphore);

@@ -97,11 +97,6 @@ QString pastWaitersText(const RecordedIncident& incident)
     return names.isEmpty() ? count : QStringLiteral("%1 (%2)").arg(count, names.join(u", "));
 }
 
-void writePastCount(JsonWriter& json, const char* name, qint64 count)
-{
-    json.field(name, count < 0 ? std::nullopt : std::optional(count));
-}
-
 void writePastHolder(JsonWriter& json, const IncidentHold& hold)
 {
     json.name("holder");
@@ -121,8 +116,7 @@ void writePastHolder(JsonWriter& json, const IncidentHold& hold)
 
 void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
 {
-    json.array("keys", incident.keys,
-        [&](const QByteArray& key) { json.string(isUtf8(key) ? QString::fromUtf8(key) : displayText(key)); });
+    json.array("keys", incident.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
     json.field("key_count", incident.keyCount);
     json.field("db", incident.database);
     json.objects("locks", incident.holds.mid(0, RecordedIncident::mostNamed), [&](const IncidentHold& hold) {
@@ -267,14 +261,14 @@ void writePastIncidentFields(
     const bool hasOneHolder = incident.holds.size() == 1 || incident.kind == ProblemKind::Deadlock;
     writePastHolder(json, hasOneHolder ? incident.holds.value(0) : IncidentHold());
     json.fieldOrNull("liveness", livenessName(incident.liveness));
-    writePastCount(json, "waiters", incident.waiters);
+    json.countField("waiters", incident.waiters);
     json.fieldOrNull("waiters_bound",
         incident.waiters < 0 ? QLatin1StringView()
                              : heldBoundName(incident.isWaiterCountExact ? HeldBound::Exact : HeldBound::AtLeast));
-    writePastCount(json, "waiting", incident.waiting);
+    json.countField("waiting", incident.waiting);
     json.objects(
         "waiter_clients", incident.waiterClients, [&](const TracedClient& client) { writeTracedClient(json, client); });
-    writePastCount(json, "blocked_ms", incident.wasContended ? incident.heldMs : -1);
+    json.countField("blocked_ms", incident.wasContended ? incident.heldMs : -1);
     json.timeField("started_at", incident.startedMs);
     json.timeField("last_seen_at", incident.lastSeenMs);
     json.timeField("ended_at", incident.endedMs == 0 ? std::nullopt : std::optional(incident.endedMs));

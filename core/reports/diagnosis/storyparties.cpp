@@ -25,19 +25,13 @@ QList<OwnerHint> hintsOfParty(QList<OwnerHint> hints, const QByteArrayList& name
     return hints;
 }
 
-QString partyHintValue(const QList<OwnerHint>& hints, QByteArrayView name)
-{
-    const auto found = std::ranges::find(hints, name, &OwnerHint::name);
-    return found == hints.end() ? QString() : found->value;
-}
-
 /// TracedClient::process; empty if a trace would find none in the token.
 QString processOfPartyHints(const QList<OwnerHint>& hints)
 {
-    if (!partyHintValue(hints, "host").isEmpty() && !partyHintValue(hints, "pid").isEmpty())
-        return ownerText({ { "host", partyHintValue(hints, "host") }, { "pid", partyHintValue(hints, "pid") } });
+    if (!hintValue(hints, "host").isEmpty() && !hintValue(hints, "pid").isEmpty())
+        return ownerText({ { "host", hintValue(hints, "host") }, { "pid", hintValue(hints, "pid") } });
 
-    const QString token = partyHintValue(hints, "uuid") + u':' + partyHintValue(hints, "thread");
+    const QString token = hintValue(hints, "uuid") + u':' + hintValue(hints, "thread");
     return uuidProcessOf(token.toUtf8());
 }
 
@@ -134,11 +128,11 @@ StoryParty PartyFinder::ofProcess(const QString& process) const
 
 StoryParty PartyFinder::ofHolder(const QList<OwnerHint>& hints) const
 {
-    if (const QString lock = partyHintValue(hints, "lock"); !lock.isEmpty())
+    if (const QString lock = hintValue(hints, "lock"); !lock.isEmpty())
         return { StoryParty::Kind::Lock, lock };
     if (const QString process = processOfPartyHints(hints); !process.isEmpty())
         return ofProcess(process);
-    if (const QString client = partyHintValue(hints, "owner"); !client.isEmpty())
+    if (const QString client = hintValue(hints, "owner"); !client.isEmpty())
         return partyOfConnectionText(client);
 
     const QByteArray worker = processKeyOf(QByteArray(), hints);
