@@ -59,12 +59,10 @@ template <typename Write> Status saveObject(const QString& path, const Write& wr
 {
     if (const Status made = makeFolderOf(path); !made)
         return made;
-    JsonWriter json;
-    json.beginObject();
-    json.field("version", stateVersion);
-    write(json);
-    json.endObject();
-    return saveFile(path, json.take() + '\n');
+    return saveFile(path, jsonLine([&](JsonWriter& json) {
+        json.field("version", stateVersion);
+        write(json);
+    }));
 }
 
 /// Whether the process that wrote the state still judges: one that has just begun in its place has not written yet.
@@ -248,7 +246,7 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
         json.field("heartbeat_ms", state.heartbeatMs);
         json.field("partial", !state.remarks.coverage.isComplete());
         json.array("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
-        json.array("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
+        json.array("remarks", state.remarks.lines);
         json.field("process", QCoreApplication::applicationPid());
         json.field("server", state.server);
         json.field("scope", state.scope);

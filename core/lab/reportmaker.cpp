@@ -244,20 +244,18 @@ QString ReportMaker::describe(const LockOperation& operation) const
 
 QByteArray ReportMaker::json(const LockOperation& operation) const
 {
-    JsonWriter writer;
-    writer.beginObject();
-    writer.field("client", operation.client);
-    writer.field("section", operation.section);
-    writer.field("key", operation.key);
-    writer.field("op", phaseName(operation.phase));
-    writer.field("outcome", outcomeName(operation.outcome));
-    writer.field("from_us", operation.invoked / 1000);
-    writer.field(
-        "to_us", operation.returned == LockOperation::never ? std::nullopt : std::optional(operation.returned / 1000));
-    if (operation.mode == SectionMode::Read)
-        writer.field("mode", QLatin1StringView("read"));
-    writer.endObject();
-    return writer.take();
+    return jsonObject([&](JsonWriter& writer) {
+        writer.field("client", operation.client);
+        writer.field("section", operation.section);
+        writer.field("key", operation.key);
+        writer.field("op", phaseName(operation.phase));
+        writer.field("outcome", outcomeName(operation.outcome));
+        writer.field("from_us", operation.invoked / 1000);
+        writer.field("to_us",
+            operation.returned == LockOperation::never ? std::nullopt : std::optional(operation.returned / 1000));
+        if (operation.mode == SectionMode::Read)
+            writer.field("mode", QLatin1StringView("read"));
+    });
 }
 
 void ReportMaker::addHistory(StressReport& report, std::vector<LockOperation>& history) const

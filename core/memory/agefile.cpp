@@ -187,18 +187,17 @@ void writeAgeSection(JsonWriter& json, const ServerHolds& ages, size_t& room, co
 /// Builds no QJsonDocument, which takes several times as long, because a command waits for its last save.
 QByteArray ageFileText(const ServerHolds& own, const std::vector<ServerHolds>& others, const EvidenceMoment& now)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("version", ageFileVersion);
-    size_t room = mostStoredAges;
-    writeAgeSection(json, own, room, now);
+    return jsonLine([&](JsonWriter& json) {
+        json.field("version", ageFileVersion);
+        size_t room = mostStoredAges;
+        writeAgeSection(json, own, room, now);
 
-    if (!others.empty()) {
-        room = mostStoredAges;
-        json.objects("others", others, [&](const ServerHolds& section) { writeAgeSection(json, section, room, now); });
-    }
-    json.endObject();
-    return json.take().append('\n');
+        if (!others.empty()) {
+            room = mostStoredAges;
+            json.objects(
+                "others", others, [&](const ServerHolds& section) { writeAgeSection(json, section, room, now); });
+        }
+    });
 }
 
 SteadyTime lastBeatOf(const LockRecord& lock)

@@ -103,37 +103,33 @@ QByteArray csvLine(const AuditEntry& logged)
 QByteArray auditEntryToJson(const AuditEntry& logged)
 {
     const AuditEntry entry = withoutSecretFingerprints(logged);
-    JsonWriter json;
-    json.beginObject();
-    writeWhoAndWhere(json, entry);
-    json.field("action", entry.action);
-    json.fieldOrNull("family", entry.family);
-    json.bytes("key", entry.key);
-    json.fieldOrNull("token_fingerprint", entry.tokenFingerprint);
-    json.fieldOrNull("type", entry.type);
-    writeNumberOrNull(json, "ttl_ms", entry.ttlMs, entry.ttlMs >= 0);
-    json.field("old_value", oldValueStateName(entry.oldValueState));
-    writeTimeOrNull(json, "value_read_at", entry.valueReadAt);
-    json.field("reason", entry.reason);
-    json.fieldOrNull("ticket", entry.ticket);
-    writeNumberOrNull(json, "related_id", entry.relatedId, entry.relatedId > 0);
-    writeOutcome(json, entry);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        writeWhoAndWhere(json, entry);
+        json.field("action", entry.action);
+        json.fieldOrNull("family", entry.family);
+        json.bytes("key", entry.key);
+        json.fieldOrNull("token_fingerprint", entry.tokenFingerprint);
+        json.fieldOrNull("type", entry.type);
+        writeNumberOrNull(json, "ttl_ms", entry.ttlMs, entry.ttlMs >= 0);
+        json.field("old_value", oldValueStateName(entry.oldValueState));
+        writeTimeOrNull(json, "value_read_at", entry.valueReadAt);
+        json.field("reason", entry.reason);
+        json.fieldOrNull("ticket", entry.ticket);
+        writeNumberOrNull(json, "related_id", entry.relatedId, entry.relatedId > 0);
+        writeOutcome(json, entry);
+    });
 }
 
 QByteArray auditVerdictToJson(const AuditVerdict& verdict)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("whole", verdict.whole);
-    json.field("rows", verdict.rows);
-    json.field("entries", verdict.entries);
-    json.fieldOrNull("head", QString::fromLatin1(verdict.head));
-    writeNumberOrNull(json, "bad_row", verdict.badRow, verdict.badRow > 0);
-    json.fieldOrNull("fault", verdict.fault);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.field("whole", verdict.whole);
+        json.field("rows", verdict.rows);
+        json.field("entries", verdict.entries);
+        json.fieldOrNull("head", QString::fromLatin1(verdict.head));
+        writeNumberOrNull(json, "bad_row", verdict.badRow, verdict.badRow > 0);
+        json.fieldOrNull("fault", verdict.fault);
+    });
 }
 
 QByteArray restoreResultToJson(const RestoreResult& result)

@@ -6,6 +6,7 @@
 #include "assessment/search/queryanswer.h"
 #include "assessment/storytext.h"
 #include "assessment/tracedevidence.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
@@ -72,7 +73,7 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
 
 void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 {
-    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.array("keys", mapTo<QStringList>(problem.keys, utf8OrDisplayText));
     json.countField("key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
     json.field("key_count_bound", countBoundName(problem.isKeyCountExact));
     json.countField("db", problem.database);
@@ -187,34 +188,33 @@ QByteArray incidentToJson(const Incident& incident)
     const ProblemReport& diagnosis = incident.diagnosis;
     const QueryAnswer* answer = incident.answer.get();
     const ProblemReport unrelated = answer ? answer->unrelated : ProblemReport();
-    JsonWriter json;
-    json.beginObject();
-    json.fieldOrNull("server", incident.server);
-    json.timeField("taken_at", diagnosis.takenAtMs);
-    json.field("result", answerName(answerOf(diagnosis)));
-    json.countField("current_count", diagnosis.counts().current);
-    json.countField("unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
-    json.field("traced", diagnosis.wasTraced);
-    json.fieldOrNull("trace_refusal", incident.traceRefusal);
-    json.countField("duration_ms", diagnosis.duration.count());
-    json.countField("traced_ms", diagnosis.tracedFor.count());
-    writeCoverage(json, diagnosis.coverage);
-    json.countField("lock_count", qint64(diagnosis.lockCount));
-    json.countField("possibly_stuck", qint64(diagnosis.otherSuspects));
-    json.countField("possible_locks", qint64(diagnosis.possibleLocks));
-    json.countField("non_locks", qint64(incident.nonLocks));
-    writeMemory(json, diagnosis.memory.get());
-    const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
-    json.array("problems", counted.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
-    writeQueryAnswer(json, incident);
-    json.array("facts", incident.facts, writeFactSheet);
-    writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);
-    if (diagnosis.wasTraced)
-        writeContention(json, explainedContention(diagnosis));
-    if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
-        writeIncidentHistory(json, incident);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.fieldOrNull("server", incident.server);
+        json.timeField("taken_at", diagnosis.takenAtMs);
+        json.field("result", answerName(answerOf(diagnosis)));
+        json.countField("current_count", diagnosis.counts().current);
+        json.countField("unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
+        json.field("traced", diagnosis.wasTraced);
+        json.fieldOrNull("trace_refusal", incident.traceRefusal);
+        json.countField("duration_ms", diagnosis.duration.count());
+        json.countField("traced_ms", diagnosis.tracedFor.count());
+        writeCoverage(json, diagnosis.coverage);
+        json.countField("lock_count", qint64(diagnosis.lockCount));
+        json.countField("possibly_stuck", qint64(diagnosis.otherSuspects));
+        json.countField("possible_locks", qint64(diagnosis.possibleLocks));
+        json.countField("non_locks", qint64(incident.nonLocks));
+        writeMemory(json, diagnosis.memory.get());
+        const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
+        json.array(
+            "problems", counted.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
+        writeQueryAnswer(json, incident);
+        json.array("facts", incident.facts, writeFactSheet);
+        writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);
+        if (diagnosis.wasTraced)
+            writeContention(json, explainedContention(diagnosis));
+        if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
+            writeIncidentHistory(json, incident);
+    });
 }
 
 } // namespace lockscope

@@ -15,9 +15,8 @@ namespace {
 /// To three digits: more are noise.
 double rounded(double share) { return std::round(share * 1000) / 1000; }
 
-void writeProposal(JsonWriter& json, const PatternProposal& proposal)
+void writeProposalFields(JsonWriter& json, const PatternProposal& proposal)
 {
-    json.beginObject();
     json.bytes("match", proposal.match);
     writeFamily(json, proposal.family);
     json.field("confidence", rounded(double(proposal.confidence)));
@@ -26,7 +25,6 @@ void writeProposal(JsonWriter& json, const PatternProposal& proposal)
     json.field("purity", rounded(double(proposal.purity)));
     json.field("share", rounded(proposal.share));
     writeKeys(json, "examples", proposal.examples);
-    json.endObject();
 }
 
 } // namespace
@@ -34,18 +32,16 @@ void writeProposal(JsonWriter& json, const PatternProposal& proposal)
 QByteArray discoveryToJson(const DiscoveryReport& report)
 {
     const Completeness& whole = report.server.completeness;
-    JsonWriter json;
-    json.beginObject();
-    json.array("proposals", report.proposals, writeProposal);
-    writeServer(json, report.server, { report.takenAt, report.takenAtMs });
-    writeOmissions(json, report.server);
-    writeCoverage(json, coverageOf(report));
-    json.field("keys_scanned", qint64(whole.keysScanned));
-    json.field("keys_expected", qint64(whole.keysExpected));
-    json.field("keys_read", qint64(report.keysRead));
-    json.timeField("taken_at", report.takenAtMs);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.objects("proposals", report.proposals, writeProposalFields);
+        writeServer(json, report.server, { report.takenAt, report.takenAtMs });
+        writeOmissions(json, report.server);
+        writeCoverage(json, coverageOf(report));
+        json.field("keys_scanned", qint64(whole.keysScanned));
+        json.field("keys_expected", qint64(whole.keysExpected));
+        json.field("keys_read", qint64(report.keysRead));
+        json.timeField("taken_at", report.takenAtMs);
+    });
 }
 
 } // namespace lockscope

@@ -8,9 +8,8 @@ namespace lockscope {
 
 namespace {
 
-void writeFinding(JsonWriter& json, const Finding& finding)
+void writeFindingFields(JsonWriter& json, const Finding& finding)
 {
-    json.beginObject();
     json.field("check", QByteArrayView(finding.check));
     json.field("severity", severityName(finding.severity));
     json.array("nodes", finding.nodes);
@@ -20,12 +19,10 @@ void writeFinding(JsonWriter& json, const Finding& finding)
     json.fieldOrNull("mend", finding.mend);
     json.array("commands", finding.commands);
     json.fieldOrNull("source", finding.source);
-    json.endObject();
 }
 
-void writeNode(JsonWriter& json, const NodeCapabilities& node)
+void writeNodeFields(JsonWriter& json, const NodeCapabilities& node)
 {
-    json.beginObject();
     json.fieldOrNull("node", node.node);
     json.fieldOrNull("flavour", QString::fromUtf8(node.flavour));
     json.fieldOrNull("version", QString::fromUtf8(node.version));
@@ -37,27 +34,24 @@ void writeNode(JsonWriter& json, const NodeCapabilities& node)
         json.fieldOrNull("reason", capability.reason);
         json.fieldOrNull("consequence", capability.consequence);
     });
-    json.endObject();
 }
 
 } // namespace
 
 QByteArray doctorToJson(const DoctorReport& report)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("verdict", severityName(report.worst()));
-    writeCoverage(json, report.coverage);
-    json.beginObject("counts");
-    for (int severity = severityCount - 1; severity >= 0; --severity)
-        json.field(severityName(Severity(severity)).data(), report.counts()[size_t(severity)]);
-    json.endObject();
-    json.array("findings", report.findings, writeFinding);
-    json.array("capabilities", report.nodes, writeNode);
-    json.field("took_ms", report.took.count());
-    json.timeField("taken_at", report.takenAtMs);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.field("verdict", severityName(report.worst()));
+        writeCoverage(json, report.coverage);
+        json.beginObject("counts");
+        for (int severity = severityCount - 1; severity >= 0; --severity)
+            json.field(severityName(Severity(severity)).data(), report.counts()[size_t(severity)]);
+        json.endObject();
+        json.objects("findings", report.findings, writeFindingFields);
+        json.objects("capabilities", report.nodes, writeNodeFields);
+        json.field("took_ms", report.took.count());
+        json.timeField("taken_at", report.takenAtMs);
+    });
 }
 
 } // namespace lockscope

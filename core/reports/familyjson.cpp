@@ -35,9 +35,8 @@ void writeFamily(JsonWriter& json, const FamilyRegistry& registry, FamilyId id)
     json.endObject();
 }
 
-void writeDeclaredGroup(JsonWriter& json, const GroupDeclaration& group)
+void writeDeclaredGroupFields(JsonWriter& json, const GroupDeclaration& group)
 {
-    json.beginObject();
     json.field("name", QLatin1StringView(group.name));
     json.field("line", group.line);
     json.field("keys", QString::fromUtf8(group.keyTexts.join(", ")));
@@ -45,7 +44,6 @@ void writeDeclaredGroup(JsonWriter& json, const GroupDeclaration& group)
     json.field(
         "usual_hold_ms", group.usualHold.count() > 0 ? std::optional<qint64>(group.usualHold.count()) : std::nullopt);
     json.field("about", QString::fromUtf8(group.about));
-    json.endObject();
 }
 
 void writeSighting(JsonWriter& json, const FamilyRegistry& registry, const FamilySighting& sighting)
@@ -103,18 +101,16 @@ void writeFaults(JsonWriter& json, QByteArrayView name, const QList<FamilyFileFa
 
 QByteArray familiesToJson(const FamilyOverview& overview)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.array("families", overview.registry->names(),
-        [&](const QByteArray& name) { writeFamily(json, *overview.registry, overview.registry->byName(name)); });
-    json.array("groups", overview.registry->groups(), writeDeclaredGroup);
-    json.field("file", overview.file);
-    json.field("file_exists", overview.fileExists);
-    writeFaults(json, "faults", overview.faults);
-    writeFaults(json, "doubts", overview.doubts);
-    writePreview(json, overview);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.array("families", overview.registry->names(),
+            [&](const QByteArray& name) { writeFamily(json, *overview.registry, overview.registry->byName(name)); });
+        json.objects("groups", overview.registry->groups(), writeDeclaredGroupFields);
+        json.field("file", overview.file);
+        json.field("file_exists", overview.fileExists);
+        writeFaults(json, "faults", overview.faults);
+        writeFaults(json, "doubts", overview.doubts);
+        writePreview(json, overview);
+    });
 }
 
 } // namespace lockscope

@@ -454,36 +454,32 @@ void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const st
 QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool isPast)
 {
     const bool ofLock = event.kind != LockEventKind::Gap;
-    JsonWriter json;
-    json.beginObject();
-    json.timeField("at", event.atMs);
-    json.field("event", lockEventName(event.kind));
-    if (!ofLock)
-        json.timeField("since", event.sinceMs);
-    writeToken(json, "key", ofLock, event.key);
-    json.field("db", event.database);
-    json.field("node", status.nodeName(event.node));
-    writeFamily(json, event.family);
-    writeHolderToken(json, isPast, event.hasToken, event.token);
-    writeToken(json, "previous_token", event.hasPreviousToken && !isPast, event.previousToken);
-    json.field("ttl_ms", ttlOrNull(event.ttlMs));
-    json.field("source", lockEventSourceName(event.source));
-    json.field("certain", event.certain);
-    writeEnding(json, event);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.timeField("at", event.atMs);
+        json.field("event", lockEventName(event.kind));
+        if (!ofLock)
+            json.timeField("since", event.sinceMs);
+        writeToken(json, "key", ofLock, event.key);
+        json.field("db", event.database);
+        json.field("node", status.nodeName(event.node));
+        writeFamily(json, event.family);
+        writeHolderToken(json, isPast, event.hasToken, event.token);
+        writeToken(json, "previous_token", event.hasPreviousToken && !isPast, event.previousToken);
+        json.field("ttl_ms", ttlOrNull(event.ttlMs));
+        json.field("source", lockEventSourceName(event.source));
+        json.field("certain", event.certain);
+        writeEnding(json, event);
+    });
 }
 
 QByteArray leftOutToJson(quint64 events, quint64 sinceStart, const Clock& clock)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.timeField("at", clock.wallNow().toMSecsSinceEpoch());
-    json.field("event", QLatin1StringView("left_out"));
-    json.field("count", qint64(events));
-    json.field("total", qint64(sinceStart));
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.timeField("at", clock.wallNow().toMSecsSinceEpoch());
+        json.field("event", QLatin1StringView("left_out"));
+        json.field("count", qint64(events));
+        json.field("total", qint64(sinceStart));
+    });
 }
 
 QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known, const FactSheet* facts)
@@ -493,17 +489,15 @@ QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& 
     if (!seen.held)
         record.state = LockState::Minority; // nobody holds the lock, so it has no problem
     seen.waiters = std::max<qint64>(seen.waiters, record.extras->waiters);
-    JsonWriter json;
-    json.beginObject();
-    writeInspectedFields(json, seen, record);
-    writeVerdict(json, record, seen.at);
-    writeAuxiliaryFacts(json, inspection);
-    if (facts) {
-        json.name("facts");
-        writeFactSheet(json, *facts);
-    }
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        writeInspectedFields(json, seen, record);
+        writeVerdict(json, record, seen.at);
+        writeAuxiliaryFacts(json, inspection);
+        if (facts) {
+            json.name("facts");
+            writeFactSheet(json, *facts);
+        }
+    });
 }
 
 } // namespace lockscope

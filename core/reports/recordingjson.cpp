@@ -21,12 +21,10 @@ void writeGap(JsonWriter& json, const char* name, const std::optional<RecordedGa
 
 QByteArray gapToJson(const RecordedGap& gap)
 {
-    JsonWriter json;
-    json.beginObject();
-    writeGap(json, "gap", gap);
-    writeBlindSpots(json, Coverage(gapSpot(gap)));
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        writeGap(json, "gap", gap);
+        writeBlindSpots(json, Coverage(gapSpot(gap)));
+    });
 }
 
 void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter>& filters)
@@ -49,37 +47,33 @@ void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter
 
 QByteArray coverageToJson(const LockHistory& history, const Coverage& coverage)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.beginObject("coverage");
-    writeFilters(json, "filters", history.filters);
-    json.array("dbs", history.databases);
-    json.field("polled", history.wasPolled);
-    json.field("unreadable_keys", qint64(history.unreadableKeys));
-    json.field("unread_holds", qint64(history.unreadHolds));
-    json.field("sampled_out", qint64(history.sampledKeys));
-    json.endObject();
-    writeCoverage(json, coverage);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.beginObject("coverage");
+        writeFilters(json, "filters", history.filters);
+        json.array("dbs", history.databases);
+        json.field("polled", history.wasPolled);
+        json.field("unreadable_keys", qint64(history.unreadableKeys));
+        json.field("unread_holds", qint64(history.unreadHolds));
+        json.field("sampled_out", qint64(history.sampledKeys));
+        json.endObject();
+        writeCoverage(json, coverage);
+    });
 }
 
 QByteArray overlapToJson(const LockHistory& history, const HoldOverlap& overlap)
 {
     const RecordedName& name = history.locks[overlap.lock];
     const auto print = [](TokenPrint token) { return QString::fromLatin1(shownPrint(token).mid(1)); };
-    JsonWriter json;
-    json.beginObject();
-    json.beginObject("overlap");
-    json.bytes("key", name.key);
-    json.field("db", name.database);
-    json.field("first", print(overlap.first));
-    json.field("second", print(overlap.second));
-    json.timeField("from", overlap.fromMs);
-    json.timeField("until", overlap.untilMs);
-    json.endObject();
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.beginObject("overlap");
+        json.bytes("key", name.key);
+        json.field("db", name.database);
+        json.field("first", print(overlap.first));
+        json.field("second", print(overlap.second));
+        json.timeField("from", overlap.fromMs);
+        json.timeField("until", overlap.untilMs);
+        json.endObject();
+    });
 }
 
 QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
@@ -87,59 +81,56 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
     const RecordedName& name = history.locks[held.lock];
     const HistoryHolder holder = history.holderOf(held);
     const AuditEntry& act = history.acts[held.act];
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", name.key);
-    json.field("db", name.database);
-    json.field("node", history.nodes.value(name.node));
-    json.fieldOrNull("family", QString::fromUtf8(name.family));
-    json.fieldOrNull(
-        "token_fingerprint", held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token).mid(1)));
-    if (!holder.tokenPrefix.isEmpty())
-        json.bytes("token_prefix", holder.tokenPrefix);
-    json.beginObject("owner");
-    for (const OwnerHint& hint : holder.owner)
-        json.field(hint.name, hint.value);
-    json.endObject();
-    json.field("mode", lockModeName(held.mode));
-    json.timeField("from", held.fromMs);
-    json.timeField("until", held.ended == HoldEnd::StillHeld ? std::nullopt : std::optional<qint64>(held.untilMs));
-    json.field("held_ms", held.lengthMs());
-    json.field("ended", holdEndName(held.ended));
-    json.fieldOrNull("loss", QString(lossCauseName(held.loss)));
-    json.field("unread", held.isUnread);
-    json.field("renewals", held.renewals);
-    json.field("waiters_max", held.waitersMax < 0 ? std::nullopt : std::optional<qint64>(held.waitersMax));
-    json.field("uncertain", held.isUncertain);
-    json.fieldOrNull("forced_by", held.act == 0 ? QString() : act.osUser + QLatin1Char('@') + act.host);
-    json.fieldOrNull("reason", act.reason);
-    json.field("audit_id", held.act == 0 || act.isAnnounced ? std::nullopt : std::optional(act.id));
-    if (act.isAnnounced)
-        json.field("announced", true);
-    if (const QString restorer = restorerOf(history, held); !restorer.isEmpty())
-        json.field("restorer", restorer);
-    if (const QLatin1StringView origin = serverOriginName(history.originOf(held)); !origin.isEmpty())
-        json.field("origin", origin);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.bytes("key", name.key);
+        json.field("db", name.database);
+        json.field("node", history.nodes.value(name.node));
+        json.fieldOrNull("family", QString::fromUtf8(name.family));
+        json.fieldOrNull(
+            "token_fingerprint", held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token).mid(1)));
+        if (!holder.tokenPrefix.isEmpty())
+            json.bytes("token_prefix", holder.tokenPrefix);
+        json.beginObject("owner");
+        for (const OwnerHint& hint : holder.owner)
+            json.field(hint.name, hint.value);
+        json.endObject();
+        json.field("mode", lockModeName(held.mode));
+        json.timeField("from", held.fromMs);
+        json.timeField("until", held.ended == HoldEnd::StillHeld ? std::nullopt : std::optional<qint64>(held.untilMs));
+        json.field("held_ms", held.lengthMs());
+        json.field("ended", holdEndName(held.ended));
+        json.fieldOrNull("loss", QString(lossCauseName(held.loss)));
+        json.field("unread", held.isUnread);
+        json.field("renewals", held.renewals);
+        json.field("waiters_max", held.waitersMax < 0 ? std::nullopt : std::optional<qint64>(held.waitersMax));
+        json.field("uncertain", held.isUncertain);
+        json.fieldOrNull("forced_by", held.act == 0 ? QString() : act.osUser + QLatin1Char('@') + act.host);
+        json.fieldOrNull("reason", act.reason);
+        json.field("audit_id", held.act == 0 || act.isAnnounced ? std::nullopt : std::optional(act.id));
+        if (act.isAnnounced)
+            json.field("announced", true);
+        if (const QString restorer = restorerOf(history, held); !restorer.isEmpty())
+            json.field("restorer", restorer);
+        if (const QLatin1StringView origin = serverOriginName(history.originOf(held)); !origin.isEmpty())
+            json.field("origin", origin);
+    });
 }
 
 QByteArray statisticsToJson(const HoldStatistics& statistics)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("name", statistics.shownName());
-    json.field("holds", statistics.holds);
-    json.field("total_ms", statistics.heldMs);
-    json.field("longest_ms", statistics.longestMs);
-    json.field("waiters_max", statistics.waitersMax < 0 ? std::nullopt : std::optional<qint64>(statistics.waitersMax));
-    json.field("expired", statistics.allExpiries);
-    json.field("forced", qint64(statistics.forced));
-    json.field("lost", qint64(statistics.lost));
-    json.field("lower_bound", statistics.isLowerBound);
-    json.field("uncertain", statistics.isUncertain);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.bytes("name", statistics.shownName());
+        json.field("holds", statistics.holds);
+        json.field("total_ms", statistics.heldMs);
+        json.field("longest_ms", statistics.longestMs);
+        json.field(
+            "waiters_max", statistics.waitersMax < 0 ? std::nullopt : std::optional<qint64>(statistics.waitersMax));
+        json.field("expired", statistics.allExpiries);
+        json.field("forced", qint64(statistics.forced));
+        json.field("lost", qint64(statistics.lost));
+        json.field("lower_bound", statistics.isLowerBound);
+        json.field("uncertain", statistics.isUncertain);
+    });
 }
 
 } // namespace lockscope

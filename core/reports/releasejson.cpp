@@ -80,39 +80,33 @@ void writeNodeResults(JsonWriter& json, const QList<NodeRelease>& nodes)
 
 QByteArray releaseResultToJson(const ForceReleaseResult& result)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", result.target.key);
-    writeFamily(json, result.target.family);
-    json.field("outcome", releaseOutcomeName(result.outcome));
-    const bool tokenKnown = result.outcome == ReleaseOutcome::Released || result.outcome == ReleaseOutcome::Done
-        || result.outcome == ReleaseOutcome::Unneeded || result.outcome == ReleaseOutcome::HolderChanged;
-    writeToken(json, "token", tokenKnown, result.token);
-    json.field("act", lockActName(result.target.act));
-    if (result.target.act != LockAct::Release)
-        writeActDetails(json, result);
-    writeLeft(json, result.left);
-    writeNodeResults(json, result.nodes);
-    writeNext(json, result.next);
-    writeAfterwards(json, result.afterwards);
-    json.field("audit_id", result.auditId > 0 ? std::optional(result.auditId) : std::nullopt);
-    json.fieldOrNull("no_way_back", result.noWayBack);
-    if (result.error) {
-        writeError(json, *result.error);
-    } else {
-        json.field("error", std::nullopt);
-    }
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.bytes("key", result.target.key);
+        writeFamily(json, result.target.family);
+        json.field("outcome", releaseOutcomeName(result.outcome));
+        const bool tokenKnown = result.outcome == ReleaseOutcome::Released || result.outcome == ReleaseOutcome::Done
+            || result.outcome == ReleaseOutcome::Unneeded || result.outcome == ReleaseOutcome::HolderChanged;
+        writeToken(json, "token", tokenKnown, result.token);
+        json.field("act", lockActName(result.target.act));
+        if (result.target.act != LockAct::Release)
+            writeActDetails(json, result);
+        writeLeft(json, result.left);
+        writeNodeResults(json, result.nodes);
+        writeNext(json, result.next);
+        writeAfterwards(json, result.afterwards);
+        json.field("audit_id", result.auditId > 0 ? std::optional(result.auditId) : std::nullopt);
+        json.fieldOrNull("no_way_back", result.noWayBack);
+        if (result.error) {
+            writeError(json, *result.error);
+        } else {
+            json.field("error", std::nullopt);
+        }
+    });
 }
 
 QByteArray errorToJson(const Error& error)
 {
-    JsonWriter json;
-    json.beginObject();
-    writeError(json, error);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) { writeError(json, error); });
 }
 
 } // namespace lockscope

@@ -68,27 +68,26 @@ QByteArray releaseReportCsv(const ForceReleaseRequest& request, const QList<Forc
 
 QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<ForceReleaseResult>& results)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.timeField("at", QDateTime::currentMSecsSinceEpoch());
-    json.fieldOrNull("reason", request.reason);
-    json.fieldOrNull("ticket", request.ticket);
-    json.objects("results", results, [&](const ForceReleaseResult& result) {
-        json.bytes("key", result.target.key);
-        json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
-        json.fieldOrNull("act", lockActName(result.target.act));
-        json.fieldOrNull("outcome", releaseOutcomeName(result.outcome));
-        json.fieldOrNull("expected_fingerprint", reportedFingerprint(result, result.target.expectedToken));
-        json.fieldOrNull("found_fingerprint", reportedFingerprint(result, result.token));
-        json.fieldOrNull("error", result.error ? errorMessage(*result.error) : QString());
-        json.fieldOrNull("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
-        json.fieldOrNull("next_fingerprint", result.next ? reportedFingerprint(result, result.next->token) : QString());
-        json.field("next_after_ms",
-            result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
-        writeReleasedNodes(json, result);
+    return jsonLine([&](JsonWriter& json) {
+        json.timeField("at", QDateTime::currentMSecsSinceEpoch());
+        json.fieldOrNull("reason", request.reason);
+        json.fieldOrNull("ticket", request.ticket);
+        json.objects("results", results, [&](const ForceReleaseResult& result) {
+            json.bytes("key", result.target.key);
+            json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
+            json.fieldOrNull("act", lockActName(result.target.act));
+            json.fieldOrNull("outcome", releaseOutcomeName(result.outcome));
+            json.fieldOrNull("expected_fingerprint", reportedFingerprint(result, result.target.expectedToken));
+            json.fieldOrNull("found_fingerprint", reportedFingerprint(result, result.token));
+            json.fieldOrNull("error", result.error ? errorMessage(*result.error) : QString());
+            json.fieldOrNull("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
+            json.fieldOrNull(
+                "next_fingerprint", result.next ? reportedFingerprint(result, result.next->token) : QString());
+            json.field("next_after_ms",
+                result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
+            writeReleasedNodes(json, result);
+        });
     });
-    json.endObject();
-    return json.take() + '\n';
 }
 
 } // namespace lockscope

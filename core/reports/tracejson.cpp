@@ -4,6 +4,7 @@
 #include "assessment/advice/contentioncause.h"
 #include "assessment/problemtext.h"
 #include "assessment/traceproblems.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosis/contentionreport.h"
@@ -82,14 +83,13 @@ void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<Tra
     json.array(name, clients, [&](const TracedClient& client) { json.string(utf8OrDisplayText(client.address)); });
 }
 
-void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
+void writeTraceFindingFields(JsonWriter& json, const TraceFinding& finding)
 {
-    json.beginObject();
     json.field("kind", traceKindName(finding.kind));
     json.field("severity", traceSeverityName(finding.severity));
     json.field("certainty", traceCertaintyName(finding.certainty));
     json.countField("db", finding.database);
-    json.array("keys", finding.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.array("keys", mapTo<QStringList>(finding.keys, utf8OrDisplayText));
     json.countField("key_count", finding.keyTotal());
     writeTracedAddresses(json, "clients", finding.clients);
     json.field("more_clients", finding.hasMoreClients);
@@ -106,20 +106,17 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
         json.countField("holds_db", step.holdsDatabase < 0 ? finding.database : step.holdsDatabase);
         json.countField("waits_for_db", step.waitsForDatabase < 0 ? finding.database : step.waitsForDatabase);
     });
-    json.endObject();
 }
 
-void writeFurtherProblem(JsonWriter& json, const Problem& problem)
+void writeFurtherProblemFields(JsonWriter& json, const Problem& problem)
 {
-    json.beginObject();
     json.field("kind", problemKindName(problem.kind));
     json.field("rule", ruleName(problem.rule));
     json.field("severity", traceSeverityName(problem.severity));
     json.field("certainty", traceCertaintyName(problem.certainty));
     json.countField("db", problem.database);
-    json.array("keys", problem.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.array("keys", mapTo<QStringList>(problem.keys, utf8OrDisplayText));
     json.field("summary", problemSummary(problem));
-    json.endObject();
 }
 
 } // namespace
@@ -147,29 +144,27 @@ QByteArray traceToJson(const TraceReport& report) { return traceToJson(report, p
 
 QByteArray traceToJson(const TraceReport& report, const ProblemReport& further)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("complete", report.isComplete());
-    writeBlindSpots(json, report.coverage);
-    json.fieldOrNull("stopped_because", traceStopName(report.stop));
-    json.fieldOrNull("stop_detail", report.stopDetail);
-    writeTracedTime(json, "started_at", report.startedMs);
-    json.countField("duration_ms", report.durationMs);
-    json.array("nodes", report.nodes);
-    json.countField("commands", report.commands);
-    json.countField("bytes", report.bytes);
-    json.countField("skipped_lines", report.skippedLines);
-    json.countField("omitted_locks", report.omittedLocks);
-    json.countField("omitted_findings", report.omittedFindings);
-    json.countField("audit_id", report.auditId > 0 ? report.auditId : -1);
-    json.array("locks", report.locks, writeTracedLock);
-    json.array("findings", report.findings, writeTraceFinding);
-    json.array("further_problems", further.problems, writeFurtherProblem);
-    writeContention(json, explainedContention(report, further));
-    json.array("notes", report.notes);
-    json.array("warnings", report.warnings);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.field("complete", report.isComplete());
+        writeBlindSpots(json, report.coverage);
+        json.fieldOrNull("stopped_because", traceStopName(report.stop));
+        json.fieldOrNull("stop_detail", report.stopDetail);
+        writeTracedTime(json, "started_at", report.startedMs);
+        json.countField("duration_ms", report.durationMs);
+        json.array("nodes", report.nodes);
+        json.countField("commands", report.commands);
+        json.countField("bytes", report.bytes);
+        json.countField("skipped_lines", report.skippedLines);
+        json.countField("omitted_locks", report.omittedLocks);
+        json.countField("omitted_findings", report.omittedFindings);
+        json.countField("audit_id", report.auditId > 0 ? report.auditId : -1);
+        json.array("locks", report.locks, writeTracedLock);
+        json.objects("findings", report.findings, writeTraceFindingFields);
+        json.objects("further_problems", further.problems, writeFurtherProblemFields);
+        writeContention(json, explainedContention(report, further));
+        json.array("notes", report.notes);
+        json.array("warnings", report.warnings);
+    });
 }
 
 } // namespace lockscope

@@ -97,20 +97,18 @@ QByteArray shareDigest(const QByteArray& document)
 
 QByteArray encodeShareRequest(const ShareRequest& request)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("ask", QString::fromLatin1(shareRequestNames[size_t(request.kind)]));
-    json.field("deployment", request.deployment);
-    json.fieldOrNull("known", QString::fromLatin1(request.knownDigest));
-    if (request.kind == ShareRequest::Kind::Read) {
-        json.field("offset", request.offset);
-        json.field("length", request.length);
-    } else if (request.kind == ShareRequest::Kind::Silence) {
-        json.name("silence");
-        writeSilence(json, request.silence);
-    }
-    json.endObject();
-    return json.take() + '\n';
+    return jsonLine([&](JsonWriter& json) {
+        json.field("ask", QString::fromLatin1(shareRequestNames[size_t(request.kind)]));
+        json.field("deployment", request.deployment);
+        json.fieldOrNull("known", QString::fromLatin1(request.knownDigest));
+        if (request.kind == ShareRequest::Kind::Read) {
+            json.field("offset", request.offset);
+            json.field("length", request.length);
+        } else if (request.kind == ShareRequest::Kind::Silence) {
+            json.name("silence");
+            writeSilence(json, request.silence);
+        }
+    });
 }
 
 Result<ShareRequest> parseShareRequest(const QByteArray& line)

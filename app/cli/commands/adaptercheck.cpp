@@ -27,17 +27,15 @@ int adapterCheckStatus(const AdapterCheckReport& report)
 
 QByteArray adapterCheckJson(const AdapterCheckReport& report)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("passed", adapterCheckStatus(report) == 0);
-    json.fieldOrNull("adapter_name", report.name);
-    json.objects("steps", report.steps, [&](const AdapterCheckStep& step) {
-        json.field("step", adapterStepName(step.kind));
-        json.field("outcome", adapterOutcomeName(step.outcome));
-        json.field("message", step.text);
+    return jsonLine([&](JsonWriter& json) {
+        json.field("passed", adapterCheckStatus(report) == 0);
+        json.fieldOrNull("adapter_name", report.name);
+        json.objects("steps", report.steps, [&](const AdapterCheckStep& step) {
+            json.field("step", adapterStepName(step.kind));
+            json.field("outcome", adapterOutcomeName(step.outcome));
+            json.field("message", step.text);
+        });
     });
-    json.endObject();
-    return json.take() + '\n';
 }
 
 QByteArray adapterCheckText(const AdapterCheckReport& report)

@@ -31,11 +31,7 @@ void writeNotices(Session& session, const QList<Notice>& notices, const Coverage
 {
     const bool isJson = session.invocation().json;
     const auto cannotTell = [](const Notice& notice) { return notice.state == NoticeState::CannotTell; };
-    JsonWriter json;
-    json.beginObject();
-    writeCoverage(json, coverage);
-    json.endObject();
-    const QByteArray fields = json.take() + '\n';
+    const QByteArray fields = jsonLine([&](JsonWriter& json) { writeCoverage(json, coverage); });
     if (std::ranges::none_of(notices, cannotTell)) {
         if (isJson && notices.isEmpty() && !coverage.isComplete())
             session.write(fields);

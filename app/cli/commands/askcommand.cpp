@@ -89,16 +89,14 @@ void AskCommand::tell(Session& session, const AskReport& report, std::optional<b
                     : Cli::tr("The holder has not released the lock within %1.").arg(durationText(*m_wait)));
         return;
     }
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", invocation().key());
-    json.bytes("channel", report.channel);
-    json.field("listeners", report.listeners);
-    json.field("nodes", report.nodes);
-    json.field("nodes_counted", report.nodesCounted);
-    json.field("let_go", hasLetGo);
-    json.endObject();
-    session.write(json.take() + '\n');
+    session.write(jsonLine([&](JsonWriter& json) {
+        json.bytes("key", invocation().key());
+        json.bytes("channel", report.channel);
+        json.field("listeners", report.listeners);
+        json.field("nodes", report.nodes);
+        json.field("nodes_counted", report.nodesCounted);
+        json.field("let_go", hasLetGo);
+    }));
 }
 
 Result<int> AskCommand::run(Session& session)

@@ -255,12 +255,10 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
             Cli::tr("%1 entries written to %2", nullptr, pluralCount(*written)).arg(*written).arg(m_exportFile));
         return 0;
     }
-    JsonWriter json;
-    json.beginObject();
-    json.field("exported", *written);
-    json.field("file", m_exportFile);
-    json.endObject();
-    session.write(json.take() + '\n');
+    session.write(jsonLine([&](JsonWriter& json) {
+        json.field("exported", *written);
+        json.field("file", m_exportFile);
+    }));
     return 0;
 }
 

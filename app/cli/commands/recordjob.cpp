@@ -242,16 +242,14 @@ void RecordJob::conclude() const
         return note(Cli::tr("%1 events recorded in %2 and saved to %3", nullptr, pluralCount(m_totals.events))
                         .arg(m_totals.events)
                         .arg(durationText(length), m_totals.file));
-    JsonWriter json;
-    json.beginObject();
-    if (!m_name.isEmpty())
-        json.field("deployment", m_name);
-    json.field("file", m_totals.file);
-    json.field("events", qint64(m_totals.events));
-    json.field("bytes", m_totals.fileBytes);
-    json.timeField("since", m_totals.sinceMs);
-    json.endObject();
-    m_session.write(json.take() + '\n');
+    m_session.write(jsonLine([&](JsonWriter& json) {
+        if (!m_name.isEmpty())
+            json.field("deployment", m_name);
+        json.field("file", m_totals.file);
+        json.field("events", qint64(m_totals.events));
+        json.field("bytes", m_totals.fileBytes);
+        json.timeField("since", m_totals.sinceMs);
+    }));
 }
 
 } // namespace lockscope::cli

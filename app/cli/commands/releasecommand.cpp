@@ -66,14 +66,12 @@ Result<int> ReleaseCommand::run(Session& session)
         session.writeLine(Cli::tr("released"));
         return 0;
     }
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", invocation().key());
-    json.field("outcome", QByteArrayView("released"));
-    if (released->auditId > 0)
-        json.field("audit_id", released->auditId);
-    json.endObject();
-    session.write(json.take() + '\n');
+    session.write(jsonLine([&](JsonWriter& json) {
+        json.bytes("key", invocation().key());
+        json.field("outcome", QByteArrayView("released"));
+        if (released->auditId > 0)
+            json.field("audit_id", released->auditId);
+    }));
     return 0;
 }
 

@@ -46,11 +46,7 @@ Status SandboxCommand::check()
 void SandboxCommand::announce(Session& session, const QString& uri) const
 {
     if (invocation().json) {
-        JsonWriter json;
-        json.beginObject();
-        json.field("uri", uri);
-        json.endObject();
-        return session.write(json.take() + '\n');
+        return session.write(jsonLine([&](JsonWriter& json) { json.field("uri", uri); }));
     }
     session.writeLine(uri);
     session.note(Cli::tr("The sandbox is running. Ctrl+C stops it and deletes its data. In another terminal, run:")

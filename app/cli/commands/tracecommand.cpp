@@ -38,15 +38,13 @@ int refuseTrace(Session& session, const QString& risks)
         session.complain(Cli::tr("trace refused: %1 (%2)").arg(risks, hint));
         return traceRefusedStatus;
     }
-    JsonWriter json;
-    json.beginObject();
-    json.beginObject("error");
-    json.field("code", QLatin1StringView("trace_unsafe"));
-    json.field("message", risks);
-    json.field("hint", hint);
-    json.endObject();
-    json.endObject();
-    session.streams().err->write(json.take() + '\n');
+    session.streams().err->write(jsonLine([&](JsonWriter& json) {
+        json.beginObject("error");
+        json.field("code", QLatin1StringView("trace_unsafe"));
+        json.field("message", risks);
+        json.field("hint", hint);
+        json.endObject();
+    }));
     return traceRefusedStatus;
 }
 

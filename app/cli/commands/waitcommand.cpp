@@ -104,14 +104,12 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
     const bool isFree = !isHeld(seen);
     const Coverage coverage = coverageOfWait(session, seen);
     if (invocation().json) {
-        JsonWriter json;
-        json.beginObject();
-        json.bytes("key", invocation().key());
-        json.field("free", isFree);
-        json.field("waited_ms", waited().count());
-        writeCoverage(json, coverage);
-        json.endObject();
-        session.write(json.take() + '\n');
+        session.write(jsonLine([&](JsonWriter& json) {
+            json.bytes("key", invocation().key());
+            json.field("free", isFree);
+            json.field("waited_ms", waited().count());
+            writeCoverage(json, coverage);
+        }));
     } else if (isFree) {
         session.note(Cli::tr("%1 is free (waited %2)").arg(displayText(seen.key), durationText(waited())));
     } else {

@@ -74,14 +74,12 @@ QString listenNote(const WatchStatus& status)
 
 QByteArray announcementEventToJson(const Announcement& announcement)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.timeField("at", announcement.receivedMs);
-    json.field("event", QLatin1StringView("announced"));
-    json.name("announcement");
-    writeAnnouncement(json, announcement);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.timeField("at", announcement.receivedMs);
+        json.field("event", QLatin1StringView("announced"));
+        json.name("announcement");
+        writeAnnouncement(json, announcement);
+    });
 }
 
 /// A table that is drawn, not events that are written.

@@ -50,18 +50,16 @@ QByteArray grantText(const AcquireGrant& grant, bool json)
         return "token: " + displayText(grant.token).toUtf8() + "\nvalidity: " + validity + " ms\nfence: " + fence + '\n'
             + votesText(grant);
     }
-    JsonWriter writer;
-    writer.beginObject();
-    writer.bytes("key", grant.key);
-    writer.bytes("token", grant.token);
-    writer.field("ttl_ms", grant.ttl.count());
-    writer.field("validity_ms", grant.validity.count());
-    writer.timeField("valid_until", wallTimeOf(grant.validUntil, SystemClock::instance()).toMSecsSinceEpoch());
-    writer.field("fence", grant.fence);
-    if (!grant.nodes.isEmpty())
-        writeVotes(writer, grant);
-    writer.endObject();
-    return writer.take() + '\n';
+    return jsonLine([&](JsonWriter& writer) {
+        writer.bytes("key", grant.key);
+        writer.bytes("token", grant.token);
+        writer.field("ttl_ms", grant.ttl.count());
+        writer.field("validity_ms", grant.validity.count());
+        writer.timeField("valid_until", wallTimeOf(grant.validUntil, SystemClock::instance()).toMSecsSinceEpoch());
+        writer.field("fence", grant.fence);
+        if (!grant.nodes.isEmpty())
+            writeVotes(writer, grant);
+    });
 }
 
 } // namespace lockscope::cli

@@ -443,19 +443,17 @@ QByteArray batchPlanText(const ReleaseReview& review)
 
 QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.field("dry_run", true);
-    json.beginArray("targets");
-    for (qsizetype i = 0; i < review.count(); ++i) {
-        for (const ForceReleaseResult& expected : review.expectedOutcomesAt(i))
-            writeTarget(json, review, i, expected);
-    }
-    json.endArray();
-    writeLeftOutCounts(json, selection);
-    writeCoverage(json, selection.coverage());
-    json.endObject();
-    return json.take() + '\n';
+    return jsonLine([&](JsonWriter& json) {
+        json.field("dry_run", true);
+        json.beginArray("targets");
+        for (qsizetype i = 0; i < review.count(); ++i) {
+            for (const ForceReleaseResult& expected : review.expectedOutcomesAt(i))
+                writeTarget(json, review, i, expected);
+        }
+        json.endArray();
+        writeLeftOutCounts(json, selection);
+        writeCoverage(json, selection.coverage());
+    });
 }
 
 QStringList cautionLines(const ReleaseReview& review)

@@ -36,13 +36,11 @@ void CommandFollower::print(const TraceReport& report)
 
     QByteArray lines;
     for (const KeyCommand& command : commands) {
-        JsonWriter json;
-        json.beginObject();
-        json.bytes("key", m_key);
-        json.field("db", command.database);
-        writeKeyCommandFields(json, command);
-        json.endObject();
-        lines += json.take() + '\n';
+        lines += jsonLine([&](JsonWriter& json) {
+            json.bytes("key", m_key);
+            json.field("db", command.database);
+            writeKeyCommandFields(json, command);
+        });
     }
     m_session.write(lines);
 }

@@ -84,21 +84,17 @@ public:
     template <class Name, class Items, class Write> void array(const Name& fieldName, const Items& items, Write write)
     {
         beginArray(fieldName);
-        for (const auto& item : items) {
-            if constexpr (std::is_invocable_v<Write, JsonWriter&, decltype(item)>)
-                write(*this, item);
-            else
-                write(item);
-        }
+        for (const auto& item : items)
+            writeItem(write, item);
         endArray();
     }
-    /// Writes an array with one object for each item. `writeFields(item)` writes the fields of that object.
+    /// Writes an array with one object for each item. `writeFields`, called like `write`, writes its fields.
     template <class Name, class Items, class Write>
     void objects(const Name& fieldName, const Items& items, Write writeFields)
     {
         array(fieldName, items, [&](const auto& item) {
             beginObject();
-            writeFields(item);
+            writeItem(writeFields, item);
             endObject();
         });
     }
@@ -138,6 +134,13 @@ public:
     void bytes(QByteArrayView fieldName, QByteArrayView bytes);
 
 private:
+    template <class Write, class Item> Q_ALWAYS_INLINE void writeItem(Write& write, const Item& item)
+    {
+        if constexpr (std::is_invocable_v<Write&, JsonWriter&, const Item&>)
+            write(*this, item);
+        else
+            write(item);
+    }
     template <class Value> Q_ALWAYS_INLINE void typed(const Value& value)
     {
         if constexpr (std::is_same_v<Value, bool>)
@@ -192,5 +195,21 @@ private:
     char m_dayText[11] = {};
     bool m_first = true; // nothing stands before the next element in its container
 };
+
+/// The text of one object. `writeFields(writer)` writes its fields.
+template <class Write> [[nodiscard]] QByteArray jsonObject(Write writeFields)
+{
+    JsonWriter json;
+    json.beginObject();
+    writeFields(json);
+    json.endObject();
+    return json.take();
+}
+
+/// The same with a line break at its end.
+template <class Write> [[nodiscard]] QByteArray jsonLine(Write writeFields)
+{
+    return jsonObject(std::move(writeFields)).append('\n');
+}
 
 } // namespace lockscope

@@ -22,16 +22,14 @@ QByteArray adapterServerUrl(const ConnectionSpec& server)
     return "redis://" + credentials + server.endpoint().text().toUtf8() + '/' + QByteArray::number(server.database);
 }
 
-void writeAdapterServer(JsonWriter& json, const ConnectionSpec& server)
+void writeAdapterServerFields(JsonWriter& json, const ConnectionSpec& server)
 {
-    json.beginObject();
     json.field("url", QByteArrayView(adapterServerUrl(server)));
     json.field("host", server.endpoint().host);
     json.field("port", server.endpoint().port);
     json.field("db", server.database);
     json.fieldOrNull("username", server.user);
     json.fieldOrNull("password", QString::fromUtf8(server.password.reveal()));
-    json.endObject();
 }
 
 void beginAdapterRequest(JsonWriter& json, qint64 id, QLatin1StringView operation, Milliseconds ttl)
@@ -100,7 +98,7 @@ QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup)
     json.field("protocol", adapterProtocolVersion);
     json.field("client", setup.client);
     json.field("prefix", QByteArrayView(setup.prefix));
-    json.array("servers", setup.servers, writeAdapterServer);
+    json.objects("servers", setup.servers, writeAdapterServerFields);
     json.endObject();
     return json.take() + '\n';
 }

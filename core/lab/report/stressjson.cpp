@@ -383,41 +383,39 @@ QByteArray programReportToJson(const ProgramReport& report)
 {
     const auto count
         = [](std::optional<Milliseconds> time) { return time ? std::optional<qint64>(time->count()) : std::nullopt; };
-    JsonWriter writer;
-    writer.beginObject();
-    writer.field("result", checkResultName(report.result()));
-    writer.field("summary", programHeadline(report));
-    writer.field("runs", report.runs);
-    writer.field("elapsed_ms", report.elapsedMs);
-    writer.field("program_exit_code", report.exitCode);
-    const bool showsOutput = !report.obstacle.isEmpty();
-    writer.fieldOrNull("program_output", showsOutput ? report.output.join(u'\n') : QString());
-    writer.fieldOrNull("trigger_output", showsOutput ? report.triggerOutput.join(u'\n') : QString());
-    writer.fieldOrNull("last_commands", report.commands.join(u'\n'));
-    writer.fieldOrNull("advice", programAdviceText(report));
-    writer.fieldOrNull("next_command", report.nextRun ? programCommandLine(*report.nextRun) : QString());
+    return jsonObject([&](JsonWriter& writer) {
+        writer.field("result", checkResultName(report.result()));
+        writer.field("summary", programHeadline(report));
+        writer.field("runs", report.runs);
+        writer.field("elapsed_ms", report.elapsedMs);
+        writer.field("program_exit_code", report.exitCode);
+        const bool showsOutput = !report.obstacle.isEmpty();
+        writer.fieldOrNull("program_output", showsOutput ? report.output.join(u'\n') : QString());
+        writer.fieldOrNull("trigger_output", showsOutput ? report.triggerOutput.join(u'\n') : QString());
+        writer.fieldOrNull("last_commands", report.commands.join(u'\n'));
+        writer.fieldOrNull("advice", programAdviceText(report));
+        writer.fieldOrNull("next_command", report.nextRun ? programCommandLine(*report.nextRun) : QString());
 
-    writer.beginArray("holder_lines");
-    if (report.advice == ProgramAdvice::Work) {
-        for (const ProgramHolderLine& line : report.holderLines)
-            writer.string(line.text);
-    }
-    writer.endArray();
+        writer.beginArray("holder_lines");
+        if (report.advice == ProgramAdvice::Work) {
+            for (const ProgramHolderLine& line : report.holderLines)
+                writer.string(line.text);
+        }
+        writer.endArray();
 
-    writer.array(
-        "untested_groups", report.untestedGroups, [&](const QByteArray& group) { writer.string(displayText(group)); });
+        writer.array("untested_groups", report.untestedGroups,
+            [&](const QByteArray& group) { writer.string(displayText(group)); });
 
-    writer.objects("locks", report.locks, [&](const ProgramLock& lock) {
-        writer.bytes("key", lock.key);
-        writer.field("db", lock.database);
-        writer.field("reason", lock.reason);
-        writer.field("ttl_ms", count(lock.ttl));
-        writer.field("held_ms", count(lock.held));
+        writer.objects("locks", report.locks, [&](const ProgramLock& lock) {
+            writer.bytes("key", lock.key);
+            writer.field("db", lock.database);
+            writer.field("reason", lock.reason);
+            writer.field("ttl_ms", count(lock.ttl));
+            writer.field("held_ms", count(lock.held));
+        });
+
+        writeLockChecks(writer, report.checks);
     });
-
-    writeLockChecks(writer, report.checks);
-    writer.endObject();
-    return writer.take();
 }
 
 } // namespace lockscope

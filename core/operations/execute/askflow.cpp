@@ -89,14 +89,12 @@ QByteArray messageOf(const AskRequest& request)
     if (user.isEmpty())
         user = "operator";
     const QByteArray from = user + '@' + QSysInfo::machineHostName().toUtf8();
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", request.key);
-    json.field("from", displayText(from));
-    json.fieldOrNull("reason", request.reason);
-    json.timeField("at", QDateTime::currentMSecsSinceEpoch());
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.bytes("key", request.key);
+        json.field("from", displayText(from));
+        json.fieldOrNull("reason", request.reason);
+        json.timeField("at", QDateTime::currentMSecsSinceEpoch());
+    });
 }
 
 } // namespace

@@ -40,9 +40,8 @@ void writeContentionFigures(JsonWriter& json, const ContentionFigures& figures)
         "abandoned_waits", figures.areAbandonedWaitsKnown() ? std::optional(figures.abandonedWaits) : std::nullopt);
 }
 
-void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
+void writeContentionGroupFields(JsonWriter& json, const ContentionGroup& group)
 {
-    json.beginObject();
     json.field("group", utf8OrDisplayText(group.pattern));
     json.field("db", group.database);
     json.field("key_count", group.keyCount);
@@ -59,7 +58,6 @@ void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
         writeContentionFigures(json, host.figures);
     });
     json.field("more_hosts", group.hasMoreHosts);
-    json.endObject();
 }
 
 QStringList contentionRow(const ContentionClient& client, const ContentionGroup& group)
@@ -121,7 +119,7 @@ ContentionTable contentionTableOf(const ContentionGroup& group, const Contention
 
 void writeContention(JsonWriter& json, const Contention& contention)
 {
-    json.array("contention", contention.groups, writeContentionGroup);
+    json.objects("contention", contention.groups, writeContentionGroupFields);
     json.field("omitted_contention", contention.omittedGroups);
 }
 

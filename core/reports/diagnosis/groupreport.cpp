@@ -5,6 +5,7 @@
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
@@ -100,7 +101,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
         json.fieldOrNull("name", group.result == GroupResult::Unverified ? group.lead.name : QString());
-        json.array("keys", group.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+        json.array("keys", mapTo<QStringList>(group.keys, utf8OrDisplayText));
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
         json.field("semaphore", group.isSemaphore);

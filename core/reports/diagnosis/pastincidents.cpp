@@ -6,6 +6,7 @@
 #include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/lookup.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "problems/incidentstate.h"
@@ -116,7 +117,7 @@ void writePastHolder(JsonWriter& json, const IncidentHold& hold)
 
 void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
 {
-    json.array("keys", incident.keys, [&](const QByteArray& key) { json.string(utf8OrDisplayText(key)); });
+    json.array("keys", mapTo<QStringList>(incident.keys, utf8OrDisplayText));
     json.field("key_count", incident.keyCount);
     json.field("db", incident.database);
     json.objects("locks", incident.holds.mid(0, RecordedIncident::mostNamed), [&](const IncidentHold& hold) {

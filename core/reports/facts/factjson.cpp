@@ -105,16 +105,14 @@ void writeFactSheet(JsonWriter& json, const FactSheet& sheet)
 
 QByteArray freeKeyToJson(const FactSheet& sheet)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.bytes("key", sheet.key);
-    json.field("db", sheet.database);
-    json.field("exists", false);
-    json.field("held", false);
-    json.name("facts");
-    writeFactSheet(json, sheet);
-    json.endObject();
-    return json.take();
+    return jsonObject([&](JsonWriter& json) {
+        json.bytes("key", sheet.key);
+        json.field("db", sheet.database);
+        json.field("exists", false);
+        json.field("held", false);
+        json.name("facts");
+        writeFactSheet(json, sheet);
+    });
 }
 
 } // namespace lockscope

@@ -225,35 +225,33 @@ QByteArray HoldHistory::toJson() const
     std::unique_lock guard(m_mutex);
     const std::vector<Pattern> patterns = m_patterns;
     guard.unlock();
-    JsonWriter json;
-    json.beginObject();
-    json.field("version", jsonVersion);
-    json.beginArray("patterns");
-    for (const Pattern& pattern : patterns) {
-        json.beginObject();
-        json.field("pattern", QString::fromLatin1(pattern.name)); // one character for each byte
-        json.field("expiries", pattern.expiries);
-        if (pattern.name == "*")
-            json.field("identifiers_only", true);
-        if (pattern.isFormerGroup)
-            json.field("former_group", true);
-        if (pattern.tailBucket > 0)
-            json.field("slow_tail", int(pattern.tailBucket));
-        json.beginArray("holds"); // bucket, count, bucket, count…
-        for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
-            if (pattern.counts[bucket] == 0)
-                continue;
-            json.integer(qint64(bucket));
-            json.integer(pattern.counts[bucket]);
+    return jsonObject([&](JsonWriter& json) {
+        json.field("version", jsonVersion);
+        json.beginArray("patterns");
+        for (const Pattern& pattern : patterns) {
+            json.beginObject();
+            json.field("pattern", QString::fromLatin1(pattern.name)); // one character for each byte
+            json.field("expiries", pattern.expiries);
+            if (pattern.name == "*")
+                json.field("identifiers_only", true);
+            if (pattern.isFormerGroup)
+                json.field("former_group", true);
+            if (pattern.tailBucket > 0)
+                json.field("slow_tail", int(pattern.tailBucket));
+            json.beginArray("holds"); // bucket, count, bucket, count…
+            for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
+                if (pattern.counts[bucket] == 0)
+                    continue;
+                json.integer(qint64(bucket));
+                json.integer(pattern.counts[bucket]);
+            }
+            json.endArray();
+            json.endObject();
         }
         json.endArray();
-        json.endObject();
-    }
-    json.endArray();
 
-    json.array("lock_keys", m_lockKeys.stored());
-    json.endObject();
-    return json.take();
+        json.array("lock_keys", m_lockKeys.stored());
+    });
 }
 
 bool HoldHistory::addFromJson(const QByteArray& text)
