@@ -87,7 +87,7 @@ const KeyElement* holderFieldOf(const KeySample& sample)
     return best;
 }
 
-class PlainRecord final : public LockFamily {
+class PlainRecord final : public TypedFamily<KeyType::Hash> {
 public:
     /// `hasData`: the family of the hashes that also have fields which are not lock details.
     explicit PlainRecord(bool hasData)
@@ -99,7 +99,6 @@ public:
     {
         return QLatin1StringView(m_hasData ? "plain-field" : "plain-record");
     }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
     [[nodiscard]] bool hasAuxiliaries() const override { return false; }
     [[nodiscard]] bool storesOtherData() const override { return m_hasData; }
     [[nodiscard]] FamilyFacts facts() const override
@@ -164,7 +163,6 @@ public:
         return owners;
     }
 
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = recipeFor(KeyType::Hash, recordReleaseBody);

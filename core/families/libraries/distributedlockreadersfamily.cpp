@@ -36,10 +36,9 @@ constexpr const char* onlyReaders = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the "
     "write lock instead.");
 
-class DistributedLockReaders final : public LockFamily {
+class DistributedLockReaders final : public TypedFamily<KeyType::Set> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("distributedlock-readers"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Set; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -91,8 +90,6 @@ public:
             QT_TRANSLATE_NOOP("lockscope::Waiters",
                 "Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.") };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

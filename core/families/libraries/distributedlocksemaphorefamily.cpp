@@ -14,11 +14,10 @@ constexpr const char* ticketsAndTtl = QT_TRANSLATE_NOOP(
 constexpr const char* ticketsWithoutTtl = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a sorted set that contains MACHINE_PID_GUID members with expiry times, but has no TTL");
 
-class DistributedLockSemaphore final : public LockFamily {
+class DistributedLockSemaphore final : public TypedFamily<KeyType::SortedSet> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("distributedlock-semaphore"); }
     [[nodiscard]] bool isSemaphore() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -50,8 +49,6 @@ public:
     {
         return distributedLockOwnerHints(token);
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

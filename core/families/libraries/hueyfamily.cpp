@@ -44,11 +44,10 @@ constexpr const char* hueyIsNoString = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
     "Huey keeps its locks and task results in a hash of this name, so a string would make its tasks fail with "
     "WRONGTYPE");
 
-class HueyLocks final : public LockFamily {
+class HueyLocks final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("huey"); }
     [[nodiscard]] bool storesOtherData() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -99,8 +98,6 @@ public:
         }
         return owners;
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
     {

@@ -37,10 +37,9 @@ constexpr const char* redisQueuedLocksSwapHolder = "redis.call('HSET', KEYS[1], 
 
 QByteArray queueOfRedisQueuedLocks(const QByteArray& key) { return "rql:lock_queue:" + key.mid(lockPrefix.size()); }
 
-class RedisQueuedLocks final : public LockFamily {
+class RedisQueuedLocks final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis_queued_locks"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -100,8 +99,6 @@ public:
     {
         return { WaiterSource::Kind::SortedSet, queueOfRedisQueuedLocks(key) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

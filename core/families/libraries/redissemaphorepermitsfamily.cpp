@@ -56,11 +56,10 @@ end
 return {'released', holder}
 )";
 
-class RedisSemaphorePermits final : public LockFamily {
+class RedisSemaphorePermits final : public TypedFamily<KeyType::SortedSet> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis-semaphore-permits"); }
     [[nodiscard]] bool isSemaphore() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -114,8 +113,6 @@ public:
     }
 
     [[nodiscard]] QList<OwnerHint> ownerHints(const QByteArray& /*token*/) const override { return {}; }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {

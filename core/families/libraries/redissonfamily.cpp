@@ -74,10 +74,9 @@ bool isHoldKey(QByteArrayView key)
         && isDigits(key.sliced(number));
 }
 
-class RedissonLock final : public LockFamily {
+class RedissonLock final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -152,8 +151,6 @@ public:
 
     [[nodiscard]] bool createsFreshKey() const override { return true; }
     [[nodiscard]] bool formsMultiLocks() const override { return true; }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {

@@ -26,10 +26,9 @@ constexpr const char* onlyCount = QT_TRANSLATE_NOOP(
 /// Unlike other channels it has braces of its own also around a name that has a hash tag.
 QByteArray latchChannel(const QByteArray& key) { return "redisson_countdownlatch__channel__{" + key + '}'; }
 
-class RedissonLatch final : public LockFamily {
+class RedissonLatch final : public TypedFamily<KeyType::String> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-latch"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::String; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -56,8 +55,6 @@ public:
     {
         return { WaiterSource::Kind::Channel, latchChannel(key) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

@@ -96,10 +96,9 @@ bool isFieldOfGroup(const KeyElement& field)
         && !(tokenBefore(expireTime, field.name).isEmpty() && tokenBefore(lockCount, field.name).isEmpty());
 }
 
-class RedissonMultiLock final : public LockFamily {
+class RedissonMultiLock final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-multilock"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -151,8 +150,6 @@ public:
     {
         return { WaiterSource::Kind::Channel, redissonLockChannel(key) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {

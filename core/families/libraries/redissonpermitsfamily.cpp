@@ -58,11 +58,10 @@ constexpr const char* permitsAreNoString = QT_TRANSLATE_NOOP("lockscope::OwnLock
     "Redisson keeps a semaphore's permits in a sorted set of this name, so a string would make its clients fail with "
     "WRONGTYPE");
 
-class RedissonPermits final : public LockFamily {
+class RedissonPermits final : public TypedFamily<KeyType::SortedSet> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-permits"); }
     [[nodiscard]] bool isSemaphore() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -112,8 +111,6 @@ public:
     {
         return { WaiterSource::Kind::Channel, redissonPrefixed("redisson_sc", semaphoreOf(key)) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

@@ -89,10 +89,9 @@ bool isMode(const KeyElement& field)
     return field.name == "mode" && (field.value == "read" || field.value == "write");
 }
 
-class RedissonReadWriteLock final : public LockFamily {
+class RedissonReadWriteLock final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-rwlock"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -151,8 +150,6 @@ public:
     {
         return { WaiterSource::Kind::Channel, redissonPrefixed("redisson_rwlock", key) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {

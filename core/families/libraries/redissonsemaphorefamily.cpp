@@ -45,11 +45,10 @@ bool isSemaphoreOfMap(QByteArrayView key)
         && map.last(hashLength).indexOf(':') < 0;
 }
 
-class RedissonSemaphore final : public LockFamily {
+class RedissonSemaphore final : public TypedFamily<KeyType::String> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-semaphore"); }
     [[nodiscard]] bool isSemaphore() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::String; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -84,8 +83,6 @@ public:
     {
         return { WaiterSource::Kind::Channel, redissonPrefixed("redisson_sc", key) };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {

@@ -41,11 +41,10 @@ bool isTimeTaken(const KeyElement& field)
     return isNumber && isEpochMs(seconds * 1000);
 }
 
-class RubySemaphore final : public LockFamily {
+class RubySemaphore final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis-semaphore-ruby"); }
     [[nodiscard]] bool isSemaphore() const override { return true; }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -115,8 +114,6 @@ public:
                 "Waiters block on the list of free tokens, and Redis does not report which list a client is blocked "
                 "on.") };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

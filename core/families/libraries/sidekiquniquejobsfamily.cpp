@@ -107,10 +107,9 @@ bool isJob(const KeyElement& field)
 constexpr const char* digestIsNoLock = QT_TRANSLATE_NOOP(
     "lockscope::OwnLocks", "sidekiq-unique-jobs keeps its holders in DIGEST:LOCKED, so its jobs may ignore this key");
 
-class SidekiqUniqueJobs final : public LockFamily {
+class SidekiqUniqueJobs final : public TypedFamily<KeyType::Hash> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("sidekiq-unique-jobs"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -216,8 +215,6 @@ public:
                 "Version 9 of the gem does not store waiters. In version 8, jobs block in BLMOVE, but CLIENT LIST does "
                 "not show which key they are waiting for.") };
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

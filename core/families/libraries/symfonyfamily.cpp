@@ -46,10 +46,9 @@ bool isToken(QByteArrayView member)
     });
 }
 
-class SymfonyLock final : public LockFamily {
+class SymfonyLock final : public TypedFamily<KeyType::SortedSet> {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("symfony"); }
-    [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override
     {
@@ -92,8 +91,6 @@ public:
     {
         return key == "symfony_check_support_time";
     }
-
-    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
     {

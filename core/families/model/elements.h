@@ -37,6 +37,13 @@ void sortByToken(std::vector<LockHolder>& holders);
 /// LockFamily::meaningOf() for keys of any type. `zadd` and `hset` may prolong as well as acquire: they say Acquired.
 [[nodiscard]] EventMeaning elementEventMeaning(QByteArrayView event);
 
+/// A family whose keys all have one `type`, and whose events mean what elementEventMeaning() says.
+template <KeyType type> class TypedFamily : public LockFamily {
+public:
+    [[nodiscard]] std::optional<KeyType> keyType() const final { return type; }
+    [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const final { return elementEventMeaning(event); }
+};
+
 /// The beginning of every release recipe: `gone` and `type` are answered here.
 [[nodiscard]] QByteArray recipeFor(KeyType type, const char* body);
 /// The same with the Lua function `wake(channel, payload)`. It comes before the first change: a user who may not
