@@ -20,8 +20,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr qsizetype longestAlertLine = 8192;
 constexpr qint64 mostCounted = 1'000'000'000;
 

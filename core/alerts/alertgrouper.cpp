@@ -17,8 +17,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A notice waits so long for those that come with its first lock.
 constexpr auto gatherTime = 3s;
 /// What comes later than this after the last one is news, whatever its cause.

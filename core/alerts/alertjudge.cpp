@@ -18,7 +18,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using Sight = ServerVisibility::Sight;
 
 /// Between two holders nobody holds it, though many wait.

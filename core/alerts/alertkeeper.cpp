@@ -21,8 +21,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr qsizetype mostKeptRuns = 50;
 /// What only grows older may wait for the disk; what is told may not.
 constexpr Milliseconds saveDelay = 2s;

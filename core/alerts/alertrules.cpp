@@ -12,8 +12,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
     "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock", "blocking", "failing",

@@ -18,8 +18,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr qsizetype mostHookOutput = 4096;
 constexpr Milliseconds longestRetryDelay = 5min;
 /// An undelivered resolution leaves an incident open in the receiver, so it matters for a long time.

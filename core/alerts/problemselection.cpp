@@ -16,8 +16,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A report that was made this long after an event has seen it.
 constexpr auto longestLogDelay = 30s;
 constexpr size_t mostUnselectedLosses = 1'000'000;

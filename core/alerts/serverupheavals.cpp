@@ -7,8 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// How long after an upheaval of its server a lock's trouble is taken for its consequence.
 constexpr auto aftermath = 5min;
 /// A new master can look like a restarted server. A restart later than this after a failover is an event of its own.

@@ -7,8 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A server that is away for less is not worth waking anybody.
 constexpr auto blindPatience = 1min;
 /// A refused read does not heal by itself, so this is shorter than the patience with an outage.

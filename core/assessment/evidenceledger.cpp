@@ -26,8 +26,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr Milliseconds ledgerSlack = threshold::slack;
 /// Old locks without waiters may use only this many entries, so that they cannot displace contended ones.
 constexpr qsizetype mostIdleEntries = 2000;

@@ -10,8 +10,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr qsizetype mostExpiredKeys = 50'000;
 constexpr qsizetype mostExpiryPatterns = 4096;
 

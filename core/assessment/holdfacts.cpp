@@ -20,8 +20,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// 0 for an unknown or future time.
 Milliseconds elapsedSince(SteadyTime then, SteadyTime now)
 {

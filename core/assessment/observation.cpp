@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// Long enough for two attempts of a client that retries every ten seconds.
 constexpr Milliseconds slowWaiterTime = 22s;
 /// Without MONITOR, polling is only noticed at the second probe after an attempt.

@@ -33,7 +33,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using Candidate = ProblemFinder::Candidate;
 
 struct FinderText {

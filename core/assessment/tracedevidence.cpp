@@ -10,8 +10,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A trace must last this long to see two attempts of a client that retries every ten seconds.
 constexpr Milliseconds traceThatSeesSlowWaiters = 21s;
 constexpr Milliseconds traceThatSeesPolling = 8s;

@@ -10,6 +10,9 @@
 
 namespace lockscope {
 
+/// Durations are written as `150ms` or `2s` throughout the project.
+using namespace std::chrono_literals;
+
 using Milliseconds = std::chrono::milliseconds;
 /// An instant of the local clock since boot. Deadlines are kept in it: a jump of the wall clock moves none of them, and
 /// it runs on while the machine sleeps, as leases do.

@@ -104,7 +104,6 @@ QStringList passwordCommandOfText(const QString& text)
 
 Result<Milliseconds> parsePasswordRefresh(const QString& text)
 {
-    using namespace std::chrono_literals;
     const std::optional<Milliseconds> interval
         = text == QLatin1StringView("off") ? std::optional(0ms) : typedDuration(text, 1s);
     if (!interval || (*interval != 0ms && (*interval < 1s || *interval > 24h)))

@@ -10,8 +10,6 @@
 #include <QRandomGenerator>
 #include <QUuid>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -3,8 +3,6 @@
 
 #include <QDateTime>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -8,8 +8,6 @@
 
 #include <QTimer>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

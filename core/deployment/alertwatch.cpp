@@ -19,8 +19,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto alertViewInterval = 1s;
 /// Hold times in the alerts grow even when nothing changes.
 constexpr auto longestAlertViewAge = 5s;

@@ -29,8 +29,6 @@
 #include "watch/holds/holdhistory.h"
 #include "watch/load/deltainterval.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

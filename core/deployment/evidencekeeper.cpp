@@ -17,8 +17,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr Milliseconds evidenceLoadInterval = 3s;
 constexpr Milliseconds evidenceSaveDelay = 5s;
 /// A step then takes a few milliseconds, so that a release need not wait for the whole review.

@@ -21,8 +21,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// As many as a first scan may find at once; about ten megabytes.
 constexpr size_t mostSessionEvents = 100'000;
 /// An alert is sent 3 s after its rule applies, and its incident should be saved by then.

@@ -29,7 +29,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using RecallExtent = RecallQuery::Extent;
 
 struct MemoryText {

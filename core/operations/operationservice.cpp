@@ -24,8 +24,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 // The flow of a release:
 // - Each target consists of a lock and the token of one holder. readImpact() reads the lock, finds connections that may
 //   belong to the holder, and checks permissions. ReleaseReview builds one plan for the dry run and the real run.

@@ -8,8 +8,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr auto writeInterval = 200ms; // what a kill may cost

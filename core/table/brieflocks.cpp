@@ -6,8 +6,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 // So many brief holds within this time make a pattern.

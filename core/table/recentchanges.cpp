@@ -10,8 +10,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 // Thirty bits of these last for half a year; what they leave out makes no difference to a difference.

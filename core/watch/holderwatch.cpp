@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto firstLook = 300ms;
 constexpr Milliseconds shortestInterval = 2000ms;
 /// While no token names a connection.

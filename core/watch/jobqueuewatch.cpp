@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// Average commands per second: until each queue has been read once, later in a diagnosis, and later in a watch.
 constexpr qint64 firstQueueReadRate = 500;
 constexpr qint64 eagerQueueReadRate = 40;

@@ -15,8 +15,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A worker may publish its running jobs only every 10 s, so a job that has just started is nowhere until then.
 constexpr Milliseconds secondJobSearchDelay = 12s;
 constexpr Milliseconds jobSearchInterval = 5min;

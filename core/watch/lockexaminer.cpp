@@ -5,8 +5,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 LeaseEnd leaseEndOf(const KeyReading& reading, const LeaseTimes& times)
 {
     const auto halfRoundTrip = (reading.receivedAt - reading.sentAt) / 2;

@@ -21,8 +21,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto pulseInterval = 1s;
 /// A longer time between two pulses is a stall (SIGSTOP, suspend, swapping), not a scheduling delay.
 constexpr auto longestPulseInterval = 4s;

@@ -22,8 +22,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A little less than the verifier's slowest turn.
 constexpr auto pollRound = 450ms;
 constexpr size_t mostFollowedLocks = 1000;

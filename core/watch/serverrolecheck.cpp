@@ -14,8 +14,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto roleComparePatience = 1s;
 /// How long an operator is told that locks were forgotten.
 constexpr auto lossNews = 10min;

@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto waiterRoundTime = 1000ms;
 /// What has just come on screen is asked about soon, but not at every line of a fling through the table.
 constexpr auto firstWaiterLook = 150ms;

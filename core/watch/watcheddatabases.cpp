@@ -10,8 +10,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A key that one node after the other sends away is asked for again after a while: they will agree.
 constexpr quint8 mostHops = 4;
 constexpr auto hopRest = 100ms;

@@ -26,7 +26,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto statusInterval = 250ms;
 /// While no event arrives and no scan runs. Timer wakeups are most of an idle watch's CPU time.
 constexpr auto idleStatusInterval = 1s;

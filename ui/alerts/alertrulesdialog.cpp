@@ -31,8 +31,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr QSize rulesSize { 760, 620 };
 constexpr auto rulesCheckDelay = 250ms;
 constexpr auto rulesPreviewInterval = 3s;

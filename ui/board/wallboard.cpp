@@ -26,8 +26,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr auto boardPause = 1s;

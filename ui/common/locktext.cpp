@@ -174,7 +174,6 @@ QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
 
 QString calmDurationText(Milliseconds duration)
 {
-    using namespace std::chrono_literals;
     return duration < 10s ? durationText(duration) : wholeSecondsText(duration);
 }
 

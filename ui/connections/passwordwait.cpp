@@ -10,8 +10,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto moment = 400ms;
 
 struct WaitText {

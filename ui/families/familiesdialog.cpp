@@ -34,8 +34,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto checkDelay = 250ms;
 constexpr int mostFaultRows = 3;
 constexpr int faultIconSize = 14;

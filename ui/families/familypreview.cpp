@@ -29,8 +29,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto previewTypingPause = 900ms;
 constexpr int longestKey = 200;
 

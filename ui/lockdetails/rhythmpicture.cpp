@@ -7,7 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 
 /// A strip shows so many periods; of a lock that was never renewed, its whole lease.

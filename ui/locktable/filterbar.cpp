@@ -28,8 +28,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr int leastCharacters = 28; // of the filter, whatever stands beside it

@@ -12,8 +12,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 FrameClock::FrameClock(QWidget* widget)
     : QObject(widget)
     , m_widget(widget)

@@ -15,8 +15,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 // More rows than these are sorted and filtered in a worker.

@@ -32,8 +32,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr int selectionLimit = SelectedHolds::mostLocks;

@@ -10,8 +10,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr Milliseconds cueFrame = 250ms;

@@ -16,8 +16,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -28,8 +28,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 constexpr int longestGuideText = 120;

@@ -20,8 +20,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

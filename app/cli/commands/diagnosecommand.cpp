@@ -29,8 +29,6 @@ namespace lockscope::cli {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr int diagnoseUnreachableStatus = 3;
 constexpr int diagnoseFindingsStatus = 5;
 

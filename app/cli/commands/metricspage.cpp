@@ -7,8 +7,6 @@ namespace lockscope::cli {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto auditLookInterval = 5s;
 /// What began earlier has its outcome by now, or never will.
 constexpr qint64 longestActMs = 10 * 60 * 1000;

@@ -18,8 +18,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

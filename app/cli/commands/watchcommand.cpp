@@ -23,8 +23,6 @@
 #include <QSet>
 #include <QTimer>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 Result<Milliseconds> readMilliseconds(

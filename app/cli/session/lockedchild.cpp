@@ -8,8 +8,6 @@
 
 #include <csignal>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

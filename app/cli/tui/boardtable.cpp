@@ -3,8 +3,6 @@
 
 #include "base/async/workerpool.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

@@ -19,8 +19,6 @@
 #include "locks/status/omissiontext.h"
 #include "table/lockorder.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 namespace {

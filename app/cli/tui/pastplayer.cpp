@@ -5,8 +5,6 @@
 
 #include <limits>
 
-using namespace std::chrono_literals;
-
 namespace lockscope::cli {
 
 PastPlayer::PastPlayer(Recording recording, qint64 sinceMs, double speed)

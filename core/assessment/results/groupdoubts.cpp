@@ -28,7 +28,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using MaybeDoubt = std::optional<GroupDoubt>;
 
 qint64 releasesOfCase(const GroupCase& group)

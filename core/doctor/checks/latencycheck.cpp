@@ -10,8 +10,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto slowRoundTrip = 100ms;
 constexpr qint64 slowScriptUs = 100'000;
 constexpr qint64 longStallMs = 500;

@@ -5,8 +5,6 @@
 #include "lab/model/labtime.h"
 #include "lab/model/schedule.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

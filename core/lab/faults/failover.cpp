@@ -3,8 +3,6 @@
 // What befalls a deployment: the master dies, and its replica takes over without the last writes.
 #include "lab/faults/faultlist.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

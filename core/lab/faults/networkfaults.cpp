@@ -3,8 +3,6 @@
 // What befalls the network, by the proxy between clients and server: works against any server.
 #include "lab/faults/faultlist.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

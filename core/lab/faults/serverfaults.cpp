@@ -4,8 +4,6 @@
 #include "lab/faults/faultlist.h"
 #include "lab/model/labtime.h"
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -20,7 +20,6 @@ constexpr int mostLikeClients = 64;
 /// Rounds up to a time that a person would choose.
 Milliseconds roundedTtl(Milliseconds time)
 {
-    using namespace std::chrono_literals;
     const Milliseconds step = time <= 10s ? 1s : time <= 60s ? 5s : time <= 10min ? 30s : 300s;
     return (time + step - 1ms) / step * step;
 }

@@ -15,8 +15,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

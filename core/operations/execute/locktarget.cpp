@@ -22,8 +22,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -14,8 +14,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

@@ -6,8 +6,6 @@
 
 #include <QPointer>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 namespace {

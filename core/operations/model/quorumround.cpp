@@ -8,8 +8,6 @@
 
 #include <algorithm>
 
-using namespace std::chrono_literals;
-
 namespace lockscope {
 
 QStringList nodeNames(const QList<Connection*>& masters)

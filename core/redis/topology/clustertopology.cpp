@@ -14,7 +14,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto calmInterval = 500ms;
 constexpr auto busyInterval = 100ms;
 constexpr auto unsettledTime = 5s;

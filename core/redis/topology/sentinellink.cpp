@@ -9,7 +9,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto askInterval = 1s;
 
 ConnectionOptions sentinelOptions(const TopologyOptions& options)

@@ -14,7 +14,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto roleRetry = 100ms;
 constexpr size_t mostSentinels = 32;
 

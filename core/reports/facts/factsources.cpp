@@ -18,8 +18,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 std::optional<qint64> factTtlMs(qint64 ttlMs, SteadyTime readAt, SteadyTime now)
 {
     const qint64 passedMs = std::max<qint64>(std::chrono::duration_cast<Milliseconds>(now - readAt).count(), 0);

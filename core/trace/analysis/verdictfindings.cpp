@@ -18,8 +18,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A lock of the trace with its verdict, as of the end of the trace.
 struct JudgedTraceLock {
     LockRecord record;

@@ -15,8 +15,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr quint32 alwaysRepresentativeHolds = 200;
 constexpr Milliseconds shortestUnrenewedHold = 1min;
 /// A TTL of days protects no better than none, so nobody should have to wait for two thirds of it.

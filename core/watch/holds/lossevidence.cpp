@@ -7,8 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr size_t mostCounterSamples = 64;
 /// A lock acquired this soon before the last release on a server probably belongs to a workload of short holds.
 constexpr auto shortHoldSpan = 2s;

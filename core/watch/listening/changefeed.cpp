@@ -14,8 +14,6 @@
 
 namespace lockscope {
 
-using namespace std::chrono_literals;
-
 ChangeFeed::ChangeFeed(Connection& connection, const std::shared_ptr<const CommandGate>& gate,
     const ConnectionOptions& options, Options hearing, ChangeListener::EventHandler handler)
     : m_options(std::move(hearing))

@@ -9,8 +9,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// Only a backstop: the measured latency and the limit on keys in flight set the actual rate.
 constexpr double mostKeysPerSecond = 150'000;
 /// An eighth of a gigabit link.

@@ -8,7 +8,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto lookInterval = 1s;
 
 } // namespace

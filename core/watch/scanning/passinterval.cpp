@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr int restPerPass = 10;
 constexpr Milliseconds shortestRest = 1500ms;
 constexpr Milliseconds longestRest = 120s;

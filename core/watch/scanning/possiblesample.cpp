@@ -54,7 +54,6 @@ void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier)
 
 void PossibleSample::note(qint32 database, const LockLook& look)
 {
-    using namespace std::chrono_literals;
     const KeyReading& reading = look.reading;
     const KeySample& sample = reading.sample;
     const SteadyTime deadline

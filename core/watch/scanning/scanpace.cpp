@@ -7,8 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr int fullCount = 10000;
 constexpr int gentleCount = 100;
 constexpr int smallCount = 500;

@@ -25,7 +25,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 constexpr auto pollInterval = 20ms;
 constexpr auto compareInterval = 1s;
 

@@ -15,8 +15,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// How long before its invalidation is processed a change may have happened, in addition to a round trip.
 constexpr auto invalidationAge = 250ms;
 /// Tolerance for an acquisition time that is derived from the remaining TTL.

@@ -12,8 +12,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// A lock that ends this close to its deadline counts as expired.
 constexpr auto expiryTolerance = 20ms;
 /// Held locks are counted by pattern from this age on, well before the first of them can be suspected.

@@ -15,8 +15,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// Whatever is heard, a lock is read once in this time, and what is none once in that.
 constexpr Milliseconds lockRound = 60s;
 constexpr Milliseconds otherRound = 600s;

@@ -13,7 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 using std::chrono::microseconds;
 

@@ -23,7 +23,6 @@ std::shared_ptr<const RenewalRhythm> rhythmRestartedAt(RenewalRhythm rhythm, Ste
     return std::make_shared<const RenewalRhythm>(std::move(rhythm));
 }
 
-using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 using std::chrono::microseconds;
 

@@ -11,8 +11,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto turnInterval = 50ms;
 constexpr int turnsPerSecond = 20;
 /// For a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.

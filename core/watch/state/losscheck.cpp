@@ -13,8 +13,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr Milliseconds evictingCheckInterval = 50ms;
 /// With `noeviction` a check only guards against a policy that was changed since the last sample.
 constexpr Milliseconds calmCheckInterval = 1s;

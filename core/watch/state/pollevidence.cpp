@@ -8,8 +8,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr auto idleTimePrecision = PollEvidence::usualPrecision;
 constexpr auto longestUnobservedPolling = 1min;
 

@@ -7,7 +7,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
 using std::chrono::duration_cast;
 
 qint32 boundedMs(SteadyTime::duration time)

@@ -9,8 +9,6 @@ namespace lockscope {
 
 namespace {
 
-using namespace std::chrono_literals;
-
 /// The value is still read this often, in case it changed while the deadline did not (KEEPTTL). The periods follow the
 /// wall clock, so that the reads of several watches coincide and do not add up to polling.
 constexpr Milliseconds polledValuePeriod = 1min;
