@@ -12,7 +12,6 @@ namespace lockscope {
 struct AlertSetting {
     QString server; ///< as notices name it
     CommandTarget target; ///< of suggested commands; if it names no server, they use the address of the first node
-    bool isPast = false; ///< records are of a recording: tokens are fingerprints
     /// The fencing number of a token, if it has one.
     std::function<std::optional<qint64>(const QByteArray& token)> fenceOf
         = [](const QByteArray& token) { return fenceOfToken(token); };

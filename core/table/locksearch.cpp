@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/locksearch.h"
 
-#include "assessment/holdage.h"
 #include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
@@ -111,16 +110,6 @@ void countFigures(LockCensus& census)
             return;
         ++figures.locks;
         figures.unknownAge += isExcludedByUnknownAge(census.filter, *lock, census.now) ? 1 : 0;
-        figures.stuck += isProbablyStuck(*lock) ? 1 : 0;
-        if (lock->extras->waiters >= 0) {
-            figures.isWaitingKnown = true;
-            figures.waiting += quint64(lock->extras->waiters);
-        }
-        const Milliseconds held = holdAgeOf(*lock, census.now).length;
-        if (!figures.oldestLock || held > figures.oldest) {
-            figures.oldest = held;
-            figures.oldestLock = lock;
-        }
     });
 }
 

@@ -28,15 +28,10 @@ struct LockSearch {
 /// Fills the result. Takes the rows' mutex for slices well under a millisecond.
 void searchLocks(LockSearch& search);
 
-/// What a whole team wants to know of all locks together.
+/// Counts over all locks, without the possible ones.
 struct LockFigures {
     quint64 locks = 0;
-    quint64 stuck = 0; ///< probably
-    quint64 waiting = 0; ///< for locks of which that is known
     quint64 unknownAge = 0; ///< excluded by the census's filter only because their age is unknown
-    bool isWaitingKnown = false; ///< of one lock at least
-    Milliseconds oldest { 0 }; ///< held for
-    SharedLock oldestLock; ///< null: there is none
 };
 struct LockCensus {
     std::shared_ptr<const LockRows> rows;

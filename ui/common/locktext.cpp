@@ -76,18 +76,12 @@ Tone toneOfCard(CardTone tone)
 
 Tone lockTone(const LockRecord& record) { return toneOfCard(lockVerdictOf(record).tone); }
 
-LockStanding lockStanding(const LockRecord& record)
+QString lockStanding(const LockRecord& record)
 {
-    const LockVerdict verdict = lockVerdictOf(record);
-    LockStanding standing { verdict.word, QStringLiteral("warning"), toneOfCard(verdict.tone) };
-    if (verdict.tone == CardTone::Plain)
-        standing.icon = QStringLiteral("state-held");
-    else if (verdict.tone == CardTone::Muted)
-        standing.icon = isPossible(record) ? QStringLiteral("help") : QStringLiteral("state-stale");
+    QString word = lockVerdictOf(record).word;
     if (record.extras->votes) // of independent masters
-        standing.word
-            += QStringLiteral(" %1/%2").arg(record.extras->votes->winning).arg(record.extras->votes->byNode.size());
-    return standing;
+        word += QStringLiteral(" %1/%2").arg(record.extras->votes->winning).arg(record.extras->votes->byNode.size());
+    return word;
 }
 
 QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now)

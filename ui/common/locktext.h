@@ -18,12 +18,7 @@ namespace lockscope {
 [[nodiscard]] Tone toneOfCard(CardTone tone);
 
 /// How a lock stands: `held`, or what is wrong with it.
-struct LockStanding {
-    QString word;
-    QString icon; ///< for themedIcon()
-    Tone tone = Tone::Info;
-};
-[[nodiscard]] LockStanding lockStanding(const LockRecord& record);
+[[nodiscard]] QString lockStanding(const LockRecord& record);
 /// Its colour alone; cheap. Danger if it blocks clients or has no quorum, and Warning if it is otherwise possibly
 /// stuck.
 [[nodiscard]] Tone lockTone(const LockRecord& record);

@@ -69,7 +69,7 @@ QString GroupRows::name(const ListSection& section) const
 QString GroupRows::verdict(const ListSection& section) const
 {
     if (section.worst)
-        return lockStanding(*section.worst).word;
+        return lockStanding(*section.worst);
 
     const GroupTrend* trend = trendOf(section.group);
     const bool hasProblem = trend && trend->problem && trend->urgency > Urgency::WorthChecking;

@@ -139,7 +139,7 @@ QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now
     const LockRecord lock = presentable(record);
     switch (column) {
     case LockColumn::State:
-        return lockStanding(lock).word;
+        return lockStanding(lock);
     case LockColumn::Family:
         return lockFamilyText(lock.family);
     case LockColumn::Rhythm:
@@ -165,7 +165,7 @@ QString lockSentence(const LockRecord& record, SteadyTime now)
 {
     const LockRecord lock = presentable(record);
     return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2, %3, %4, held for %5"))
-        .arg(displayText(lock.key, 128), lockStanding(lock).word, holderText(lock), timeSentence(lock, now),
+        .arg(displayText(lock.key, 128), lockStanding(lock), holderText(lock), timeSentence(lock, now),
             heldText(lock, now));
 }
 

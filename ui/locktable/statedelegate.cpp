@@ -68,7 +68,7 @@ void StateDelegate::paintCell(
         painter.setPen(currentColors().muted);
     const QRect word = cell.rect.adjusted(isHealthy ? 0 : glyphSpace, 0, 0, 0);
     drawCellText(painter, option,
-        { cell.ending ? lockEndText(*cell.ending) : lockStanding(cell.lock).word, word,
+        { cell.ending ? lockEndText(*cell.ending) : lockStanding(cell.lock), word,
             Qt::AlignLeading | Qt::AlignVCenter });
 }
 

@@ -201,7 +201,7 @@ void DetailsControl::explain(const SubjectLock& shown)
 
     QDialog* dialog = makePlainDialog(QStringLiteral("whyDialog"), tr("Why this state?"), m_context.window);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
-    dialog->layout()->addWidget(headingLabel(tr("State: %1").arg(lockStanding(lock).word), dialog));
+    dialog->layout()->addWidget(headingLabel(tr("State: %1").arg(lockStanding(lock)), dialog));
     dialog->layout()->addWidget(textLabel(paragraphs.join(u"\n\n"), dialog));
     dialog->layout()->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);

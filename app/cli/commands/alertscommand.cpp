@@ -251,7 +251,6 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         return fail(recording.error());
     const Replay* source = nullptr;
     AlertSetting setting = alertSetting(invocation());
-    setting.isPast = true;
     setting.fenceOf = [&source](const QByteArray& token) -> std::optional<qint64> {
         const RecordedHolder* holder = source->holderOf(token);
         return holder ? holder->fence : std::nullopt;

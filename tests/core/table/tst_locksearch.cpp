@@ -15,7 +15,7 @@ private Q_SLOTS:
     void findsHolders();
     void findsANameInAnySpelling();
     void endsWhenCancelled();
-    void countsWhatATeamWantsToKnow();
+    void countsTheLocks();
 };
 
 namespace {
@@ -108,20 +108,13 @@ void LockSearchTest::endsWhenCancelled()
     QVERIFY(search.locks.empty());
 }
 
-void LockSearchTest::countsWhatATeamWantsToKnow()
+void LockSearchTest::countsTheLocks()
 {
     SearchedRows rows;
     rows.add("a").add("b").add("c");
-    LockRecord waited = *rows.rows()->at(1);
-    waited.extras.set(&LockExtras::waiters, 4);
-    rows.rows()->store(waited);
     LockCensus census { rows.rows(), searchedAt, {} };
     countFigures(census);
     QCOMPARE(census.result.locks, 3U);
-    QCOMPARE(census.result.waiting, 4U);
-    QVERIFY(census.result.isWaitingKnown);
-    QCOMPARE(census.result.oldestLock->key, QByteArray("c"));
-    QCOMPARE(census.result.oldest, Milliseconds(3min));
 }
 
 } // namespace lockscope

@@ -77,14 +77,14 @@ void LockSummaryTest::showsTheVerdictOfTheCore()
     QVERIFY(!lockAdvice(late, m_now).contains(u"stuck"));
     for (LockRecord record : { lock(), renewed(0), late, renewed(2) }) {
         record.verifiedAt = m_now; // the list judges a lock as of its latest evidence
-        QCOMPARE(lockCard(record, { .now = m_now }).verdict.toLower(), lockStanding(record).word);
+        QCOMPARE(lockCard(record, { .now = m_now }).verdict.toLower(), lockStanding(record));
     }
 }
 
 void LockSummaryTest::onlyBlockingLocksAreRed()
 {
     QCOMPARE(lockTone(lock()), Tone::Info);
-    QCOMPARE(lockStanding(lock()).word, QStringLiteral("held"));
+    QCOMPARE(lockStanding(lock()), QStringLiteral("held"));
     LockRecord due = lock();
     due.state = LockState::Due;
     QCOMPARE(lockTone(due), Tone::Info);
@@ -92,13 +92,13 @@ void LockSummaryTest::onlyBlockingLocksAreRed()
     endless.deadline = noDeadline;
     endless.state = LockState::NoTtl;
     QCOMPARE(lockTone(endless), Tone::Warning);
-    QCOMPARE(lockStanding(endless).word, QStringLiteral("no TTL"));
+    QCOMPARE(lockStanding(endless), QStringLiteral("no TTL"));
     QCOMPARE(lockTone(renewed(2)), Tone::Warning);
     LockRecord blocking = lock();
     blocking.verifiedAt = m_now;
     blocking.extras.set(&LockExtras::waiters, 3);
     QCOMPARE(lockTone(blocking), Tone::Danger);
-    QCOMPARE(lockStanding(blocking).word, QStringLiteral("blocking"));
+    QCOMPARE(lockStanding(blocking), QStringLiteral("blocking"));
     LockRecord stale = endless;
     stale.state = LockState::Stale;
     QCOMPARE(lockTone(stale), Tone::Neutral);
@@ -166,7 +166,7 @@ void LockSummaryTest::aLongHoldIsNoSecondVerdict()
     doubts.holdFactorLog2 = 3;
     old.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
     QVERIFY(!suspicionsOf(old).empty() && suspicionsOf(old).front().kind == SuspicionKind::HeldLong);
-    QCOMPARE(lockStanding(old).word, QStringLiteral("possibly stuck"));
+    QCOMPARE(lockStanding(old), QStringLiteral("possibly stuck"));
 }
 
 QTEST_MAIN(LockSummaryTest)
