@@ -11706,6 +11706,14 @@ To declare what is normal for some keys, add lines like these to
         <source>The trace saw no hold from its acquisition to its release. Check that the holders release the lock.</source>
         <translation>追踪未观察到任何一次从获取到释放的完整持有。请检查持有者是否释放了锁。</translation>
     </message>
+    <message>
+        <source>%1 had all the slow holds, although that could be chance: %2 of %3 holds took %4 instead of %5.</source>
+        <translation>所有慢持有都来自 %1，但这也可能是巧合：%3 次持有中有 %2 次用时 %4，而通常为 %5。</translation>
+    </message>
+    <message>
+        <source>A longer trace can confirm that this client is slow.</source>
+        <translation>延长追踪时间可以确认该客户端是否缓慢。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -18717,8 +18725,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>您</translation>
     </message>
     <message>
-        <source>0 seen</source>
-        <translation>未见等待者</translation>
+        <source>refused</source>
+        <translation>被拒绝</translation>
     </message>
 </context>
 <context>
@@ -25394,6 +25402,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Zoomed in</source>
         <translation>已放大</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>自 %1 起</translation>
     </message>
 </context>
 <context>
