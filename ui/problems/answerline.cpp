@@ -142,7 +142,12 @@ void AnswerLine::refreshMore()
         closeEntries();
     const QString count = tr("%Ln more", "findings", std::max(others, 0));
     m_more->setText(count + u" \u25be");
-    m_more->setFixedWidth(fontMetrics().horizontalAdvance(tr("%Ln more", "findings", 99) + u" \u25be") + 2 * answerGap);
+
+    // The button has room for two digits, so that its neighbors stay in place.
+    const auto widthOf = [this](const QString& text) { return m_more->fontMetrics().size(0, text).width(); };
+    const int padding = m_more->sizeHint().width() - widthOf(m_more->text());
+    m_more->setFixedWidth(widthOf(tr("%Ln more", "findings", 99) + u" \u25be") + padding);
+
     m_more->setAccessibleName(count);
     m_more->setVisible(others > 0);
     setAnswerColor(*m_more, QPalette::ButtonText, currentColors().tone(worst));

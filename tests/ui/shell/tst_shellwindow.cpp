@@ -28,6 +28,7 @@
 #include <QTabBar>
 #include <QTcpServer>
 #include <QTextBrowser>
+#include <QToolButton>
 #include <QTranslator>
 #include <QTreeWidget>
 
@@ -448,6 +449,15 @@ void ShellWindowTest::everyPageFits()
         QCOMPARE(fixture.shell->size(), size);
     };
     QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(tab, "migrations:lock"), shellPatience);
+
+    // How many entries the demo's answer line reaches depends on the time.
+    auto* const more = tab->findChild<QToolButton*>(QStringLiteral("moreAnswers"));
+    const QString shownCount = more->text();
+    more->setText(
+        QCoreApplication::translate("lockscope::AnswerLine", "%Ln more", "findings", 99) + QStringLiteral(" \u25be"));
+    QCOMPARE_GE(more->maximumWidth(), more->minimumSizeHint().width());
+    more->setText(shownCount);
+
     fixture.action(ActionId::Trace)->trigger();
     check(QStringLiteral("trace"));
     fixture.action(ActionId::ShowHistory)->trigger();
