@@ -224,8 +224,9 @@ set_tests_properties(tst_platformposix PROPERTIES LABELS core TIMEOUT 300 ENVIRO
 
 # The scripts that run the benchmarks and write their figures into the manual.
 add_custom_target(tst_benchscripts)
-add_test(NAME tst_benchscripts COMMAND "${LOCKSCOPE_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/bench/tst_benchscripts.py")
-set_tests_properties(tst_benchscripts PROPERTIES LABELS docs TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8)
+add_test(NAME tst_benchscripts COMMAND "${CMAKE_COMMAND}" -E env python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/bench/tst_benchscripts.py")
+set_tests_properties(tst_benchscripts PROPERTIES LABELS docs TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8
+    ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}")
 
 # These load the machine enough to disturb other tests. Each counts as four, and test.sh runs them only with each other.
 foreach(name tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies)

@@ -79,8 +79,8 @@ void BoundedTurnsTest::anAgeSaveTakesOneStepPerTurn()
         for (quint32 number = 0; number < 2 * step; ++number)
             engine.store().insert(numberedLock(number));
         Q_EMIT engine.passCompleted();
-        if (areLocksRemoved)
-            engine.store().clear();
+        for (quint32 slot = 0; areLocksRemoved && slot < 2 * step; ++slot)
+            engine.store().remove(engine.store().slot(slot));
 
         if (isShutDown)
             memory.finish();
