@@ -161,15 +161,20 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
 
     if (news.hasSlowHolds() && !(isDismissed && news.wereSlowHoldsTraced())) {
         const SlowSpell& slow = news.trend->slow;
+        const QString sentence = slow.isLowerBound
+            ? AnswerWords::tr("%1 is held most of the time, mostly by a few holds of at least %2 instead of %3.")
+            : AnswerWords::tr("%1 is held most of the time, mostly by a few holds of about %2 instead of %3.");
         return groupAnswer(AnswerRank::SlowHolds, news, AnswerWords::tr("Slow holds"),
-            AnswerWords::tr("%1 is held most of the time, mostly by a few holds of about %2 instead of %3.")
-                .arg(news.name(), measuredLengthText(slow.slowMs), ActivityRowText::length(slow.usualMs)));
+            sentence.arg(news.name(), measuredLengthText(slow.slowMs), ActivityRowText::length(slow.usualMs)));
     }
     if (news.hasSlowdown() && !news.hasSlowHolds())
         return groupAnswer(AnswerRank::Slowdown, news, AnswerWords::tr("Slower than usual"), slowdownSentence(news));
     if (news.isWaitedFor())
         return groupAnswer(AnswerRank::Waiting, news, AnswerWords::tr("Clients wait"), waitingSentence(news));
-    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead) {
+
+    // Nobody can acquire a lock that is held.
+    const bool isOnlyLockHeld = news.trend && !news.trend->hasOtherKeys && news.trend->unchangedMs > 0;
+    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead && !isOnlyLockHeld) {
         return groupAnswer(AnswerRank::Quiet, news, AnswerWords::tr("Quiet"),
             AnswerWords::tr("%1 has not been acquired since %2.")
                 .arg(news.name(), wallSecondText(news.row->group.quietSinceMs)));

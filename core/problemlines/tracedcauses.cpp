@@ -19,7 +19,12 @@ bool provesNoWaits(const ContentionGroup& group, const Contention& all)
 {
     const bool sawBusyKey = all.durationMs >= shortestTellingTraceMs && group.topKey.holds >= leastComparedHolds
         && 3 * group.topKey.heldMs >= all.durationMs;
-    return sawBusyKey && group.cause == ContentionCause::None && !group.hasProblem && !hasUnexplainedWaits(group, all);
+
+    // Clients that give up at once lose their run instead of time.
+    const ContentionFigures& figures = group.figures;
+    const bool wasWorkSkipped = figures.abandonedWaits > 0 || (figures.refusals > 0 && figures.waits == 0);
+    const bool wereClientsHeldUp = group.cause != ContentionCause::None || hasUnexplainedWaits(group, all);
+    return sawBusyKey && !wereClientsHeldUp && !wasWorkSkipped && !group.hasProblem;
 }
 
 bool isAboutSlowHolds(const ContentionGroup& group)

@@ -182,7 +182,8 @@ void LockTrends::sample(const TrendReading& reading)
     placeGroups(current);
     qint64 acquisitions = 0;
     for (GroupTrend& group : m_groups) {
-        const Current& now = *current.constFind(group.place);
+        Current& now = current[group.place];
+        now.earlierUnchangedMs = group.unchangedMs;
         GroupTrend next = now.group;
         next.place = group.place;
         next.acquisitions = group.acquisitions + now.sums.acquisitions;
@@ -253,11 +254,11 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
             log.add(group, log.lastBar(), sums);
 
         const bool isOneMutex = trend.role == LockRole::Mutex && !trend.place.second.isEmpty();
-        const bool hasNewHolds = m_areHoldsTimed && isOneMutex && sums.lengths.count() > 0;
+        const bool hasNewHolds = m_areHoldsTimed && isOneMutex && sums.endings > 0;
         if (!isOneMutex || trend.hasOtherKeys)
             longHolds = {};
         else if (hasNewHolds)
-            longHolds.add(sums, m_endMs, trend.slow.isOngoing());
+            longHolds.add(sums, current.constFind(trend.place)->earlierUnchangedMs, m_endMs, trend.slow.isOngoing());
 
         const bool isLongAgain = m_areHoldsTimed && longHolds.isContinuedBy(trend.unchangedMs);
         if (hasNewHolds || isLongAgain || trend.slow.isOngoing())

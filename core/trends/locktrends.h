@@ -98,6 +98,7 @@ private:
         GroupTrend group {}; ///< without its rhythm
         GroupSums sums {}; ///< since the previous sample
         qint64 waiting = -1; ///< as GroupActivity::waiting
+        qint64 earlierUnchangedMs = 0; ///< GroupTrend::unchangedMs of the previous sample
 
         [[nodiscard]] bool isStillHeld() const { return group.holds.held > 0 && !sums.hasEvents(); }
     };

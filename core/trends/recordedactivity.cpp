@@ -156,7 +156,7 @@ HoldPast replayedHoldPast(std::vector<const HeldInterval*>& holds, const SummedP
 
         const bool wouldRunBeNoted = past.longHolds.holds.count() > 1;
         if (sums.lengths.count() > 0)
-            past.longHolds.add(sums, untilMs, wouldRunBeNoted);
+            past.longHolds.add(sums, 0, untilMs, wouldRunBeNoted);
         passedMs = untilMs;
     };
 

@@ -17,6 +17,10 @@ namespace {
 constexpr qint64 busyShareSpanMs = 30'000;
 /// In the first seconds of a watch, a short burst would be most of the time.
 constexpr qint64 shortestBusyShareSpanMs = 20'000;
+/// Holds that differ by this factor are of two kinds, however few they are.
+constexpr qint64 unmistakableGap = 40;
+/// A Slowdown sees enough of shorter holds within half a minute.
+constexpr qint64 shortestLongHoldMs = 4000;
 constexpr qint64 noLongHoldMs = std::numeric_limits<qint32>::max();
 
 /// The division of a trace, with the time held in place of the time waited.
@@ -53,7 +57,7 @@ bool isHoldDivisionCertain(const HoldLengths& lengths, const SlowHolds& slow)
     const qint64 usualCount = lengths.count() - slow.count;
 
     // A slow worker that returns at once has most of the holds.
-    const bool areFew = 2 * slow.count <= 3 * usualCount || gap >= 40;
+    const bool areFew = 2 * slow.count <= 3 * usualCount || gap >= unmistakableGap;
     return slow.count >= 2 && areFew && gap >= slowHoldFactor && gap * double(std::min(slow.count, usualCount)) >= 50;
 }
 
@@ -101,15 +105,15 @@ qint64 firstSlowHoldMs(const SlowSpell& spell, const ActivityLog& log, const Loc
 
 bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, otherMs) > 2 * std::min(oneMs, otherMs); }
 
-/// No hold is long until enough usual ones are known.
+/// No hold is long until a usual one is known.
 qint64 leastLongHoldMs(const HoldLengths& usual)
 {
-    constexpr qint64 leastUsualHolds = 3;
+    constexpr qint64 mostHoldsWithoutSpread = 2;
     constexpr qint64 mostHoldsWithoutOutlier = 5;
-    // A Slowdown sees enough of shorter holds within half a minute.
-    constexpr qint64 shortestLongHoldMs = 4000;
-    if (usual.count() < leastUsualHolds)
+    if (usual.count() == 0)
         return noLongHoldMs;
+    if (usual.count() <= mostHoldsWithoutSpread)
+        return std::max(unmistakableGap * usual.longestMs(), shortestLongHoldMs);
 
     // The longest of many holds is left out, so that one hung worker does not hide a slow one.
     const qint64 outliers = usual.count() > mostHoldsWithoutOutlier ? 1 : 0;
@@ -119,7 +123,7 @@ qint64 leastLongHoldMs(const HoldLengths& usual)
 
 } // namespace
 
-void LongHoldRun::add(const HoldSums& ended, qint64 wallMs, bool isNoted)
+void LongHoldRun::add(const HoldSums& ended, qint64 unchangedMs, qint64 wallMs, bool isNoted)
 {
     // Like a Slowdown, a run becomes the usual after two hours.
     constexpr qint64 longestRunMs = 2 * 3'600'000LL;
@@ -127,20 +131,29 @@ void LongHoldRun::add(const HoldSums& ended, qint64 wallMs, bool isNoted)
     // An estimated length may be that of several holds.
     const qint64 leastLongMs = ended.isEstimated() ? noLongHoldMs : leastLongHoldMs(usual);
     const HoldLengths longOnes = ended.lengths.atLeast(leastLongMs);
+    const bool hasUntimedLongOne = ended.endings > ended.lengths.count() && unchangedMs >= shortestLongHoldMs;
     usual.add(ended.lengths.below(leastLongMs));
 
-    if (longOnes.count() > 0) {
+    // A lock that an operator had to release was stuck, and not slow.
+    const bool hasPaused = wallMs - latestMs > std::min(std::max(holds.medianMs(), untimedMs), busyShareSpanMs / 2);
+    if (ended.forced == 0 && (longOnes.count() > 0 || hasUntimedLongOne)) {
         holds.add(longOnes);
+        untimedMs = hasUntimedLongOne ? unchangedMs : 0;
         latestMs = wallMs;
-    } else if (wallMs - latestMs > std::min(holds.medianMs(), busyShareSpanMs / 2)) {
+    } else if (ended.forced > 0 || hasPaused) {
         usual.add(isNoted ? HoldLengths() : holds);
         holds = {};
+        untimedMs = 0;
     }
     if (holds.count() > 1 && holds.totalMs() > longestRunMs)
         usual = std::exchange(holds, {});
 }
 
-bool LongHoldRun::isContinuedBy(qint64 heldMs) const { return holds.count() > 0 && heldMs >= leastLongHoldMs(usual); }
+bool LongHoldRun::isContinuedBy(qint64 heldMs) const
+{
+    const qint64 leastLongMs = leastLongHoldMs(usual);
+    return (holds.count() > 0 || untimedMs >= leastLongMs) && heldMs >= leastLongMs;
+}
 
 bool SlowSpell::explains(qint64 heldMs) const
 {
@@ -157,19 +170,27 @@ void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const Lon
     if (!isMostlyHeld && !isOngoing())
         return;
 
+    // A run begins a spell, or completes the figure of one that it began.
+    const bool isRunTimed = run.holds.count() > 0;
+    if (isOngoing() ? isLowerBound && isRunTimed : isRunContinued) {
+        slowMs = isRunTimed ? run.holds.medianMs() : run.untimedMs;
+        usualMs = run.usual.medianMs();
+        isLowerBound = !isRunTimed;
+        fromMs = isOngoing() ? fromMs : run.latestMs;
+        endedMs = 0;
+        return;
+    }
+
     const GroupSums live = log.latest(place, liveHoldsMs).sums;
-    const bool isRunSlow = isMostlyHeld && isRunContinued && !isOngoing();
-    const SlowHolds slow = isRunSlow ? SlowHolds { run.holds.count(), run.holds.medianMs(), run.usual.medianMs() }
-        : isMostlyHeld               ? dominantSlowHoldsOf(live)
-                                     : SlowHolds();
-    if (!isRunSlow && (slow.count == 0 || !doHoldKindsAlternate(slow, live.lengths, log, place))) {
-        const bool doesRunLast = run.holds.count() > 0 && 3 * busy >= 1;
+    const SlowHolds slow = isMostlyHeld ? dominantSlowHoldsOf(live) : SlowHolds();
+    if (slow.count == 0 || !doHoldKindsAlternate(slow, live.lengths, log, place)) {
+        const bool doesRunLast = (isRunTimed || run.untimedMs > 0) && 3 * busy >= 1;
         if (isOngoing() && !doesRunLast && !doesSlowSpellLast(*this, live.lengths, busy))
             endedMs = log.endMs();
     } else if (!isOngoing()) {
         *this = { .slowMs = slow.slowMs, .usualMs = slow.usualMs };
         fromMs = firstSlowHoldMs(*this, log, place);
-    } else if (differsTwofold(slow.slowMs, slowMs)) {
+    } else if (isLowerBound || differsTwofold(slow.slowMs, slowMs)) {
         *this = { fromMs, 0, slow.slowMs, slow.usualMs };
     }
 }

@@ -13,10 +13,12 @@ inline constexpr qint64 liveHoldsMs = 45'000;
 struct LongHoldRun {
     HoldLengths usual {};
     HoldLengths holds {}; ///< empty once usual holds have followed for as long as one of these took
-    qint64 latestMs = 0; ///< when the last of `holds` ended; wall clock
+    qint64 untimedMs = 0; ///< the observed part of a hold that began before the watch; cleared like `holds`
+    qint64 latestMs = 0; ///< when the last of these ended; wall clock
 
     /// Adds the holds that have just ended. A run that `isNoted` by a SlowSpell is not learned as usual when it ends.
-    void add(const HoldSums& ended, qint64 wallMs, bool isNoted);
+    /// `unchangedMs` is the time for which the lock had been held until then.
+    void add(const HoldSums& ended, qint64 unchangedMs, qint64 wallMs, bool isNoted);
     /// Whether the run has a hold, and a current hold of this age belongs to it too.
     [[nodiscard]] bool isContinuedBy(qint64 heldMs) const;
 };
@@ -36,6 +38,7 @@ struct SlowSpell {
     // Medians. They change only by large steps, so that a text with them holds still.
     qint64 slowMs = 0;
     qint64 usualMs = 0;
+    bool isLowerBound = false; ///< no slow hold has been timed yet, so they may be longer than `slowMs`
 
     [[nodiscard]] bool isOngoing() const { return fromMs != 0 && endedMs == 0; }
     /// Whether the spell lasts, and a current hold of this age is just another of its slow holds.

@@ -106,6 +106,8 @@ public:
     double spread = 0.1; ///< by which holds and pauses vary
     qint64 periodMs = 0; ///< if set, all workers start together at this interval, instead of pausing
     bool isLeader = false;
+    bool skipsIfRefused = false; ///< a worker then waits for the next period
+    qint64 heldBeforeWatchMs = 0; ///< of the first hold
     bool seesStandstill = false;
     std::optional<Rule> longHoldRule; ///< if set, reports each hold from its 15th second on
     qsizetype working = 1;
@@ -134,7 +136,8 @@ private:
         event.kind = kind;
         event.family = family;
         if (kind == LockEventKind::Released)
-            event.hold = { .heldMs = m_nowMs - m_heldSinceMs, .isStartKnown = true };
+            event.hold
+                = { .heldMs = m_nowMs - m_heldSinceMs, .isStartKnown = m_heldSinceMs > 1 || heldBeforeWatchMs == 0 };
         shop.take(event);
     }
 
@@ -154,7 +157,9 @@ private:
         m_holder = worker;
         m_heldSinceMs = m_nowMs;
         m_heldUntilMs = m_nowMs + varied(workers.at(worker).holdMs);
-        send(LockEventKind::Acquired);
+        if (m_nowMs == 1 && heldBeforeWatchMs > 0)
+            m_heldUntilMs -= heldBeforeWatchMs;
+        send(m_nowMs == 1 && heldBeforeWatchMs > 0 ? LockEventKind::Found : LockEventKind::Acquired);
         if (!m_capture)
             return;
 
@@ -179,6 +184,8 @@ private:
             const bool retries = waits(worker) && (m_nowMs - workers.at(worker).wantsAtMs) % 100 == 0;
             if (m_capture && m_isHoldTraced && retries)
                 m_capture->setNx(TracedCapture::client(int(worker) + 1), key, tokenOf(worker), 60'000);
+            if (skipsIfRefused && retries)
+                workers[worker].wantsAtMs += periodMs;
         }
         if (m_capture)
             m_capture->wait(1);
@@ -283,6 +290,9 @@ private Q_SLOTS:
     void waitingOutlastsEvenlyLongHolds();
     void aSlowPeriodicTaskLeadsAndLeaves_data();
     void aSlowPeriodicTaskLeadsAndLeaves();
+    void aLateWatchNotesLongHolds_data();
+    void aLateWatchNotesLongHolds();
+    void skippedRunsKeepTheNote();
     void aFewUsualHoldsSuffice();
     void aRecordingShowsTheUsualHolds();
     void slowHoldsLeadTheirOwnProblems_data();
@@ -660,6 +670,49 @@ void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves()
         stage.run(120);
         QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
     }
+}
+
+void WaitingLineTest::aLateWatchNotesLongHolds_data()
+{
+    QTest::addColumn<qint64>("slowMs");
+    QTest::addColumn<qint64>("earlierMs");
+    for (const qint64 slowMs : { 12'000, 20'000 }) {
+        for (const qint64 earlierMs : { qint64(500), slowMs / 2, slowMs - 1000 })
+            QTest::addRow("%lld of %lld ms", earlierMs, slowMs) << slowMs << earlierMs;
+    }
+}
+
+void WaitingLineTest::aLateWatchNotesLongHolds()
+{
+    QFETCH(const qint64, slowMs);
+    QFETCH(const qint64, earlierMs);
+    for (const qint64 othersMs : { qint64(20), slowMs }) {
+        LineStage stage({ { slowMs, 500 }, { othersMs, 700 }, { othersMs, 700 } }, false);
+        stage.spread = 0;
+        stage.heldBeforeWatchMs = earlierMs;
+        if (othersMs == slowMs) {
+            stage.run(120);
+            QCOMPARE(stage.shop.trends.groups().front().slow.fromMs, 0);
+            continue;
+        }
+
+        QVERIFY2(stage.secondsUntil(u"Slow holds"_s, 30) <= 30, qPrintable(stage.texts.join(u'\n')));
+        stage.texts.clear();
+        stage.run(120);
+        QVERIFY2(stage.texts.size() <= 2 && stage.line().sentence.contains(u"of about %1."_s.arg(slowMs / 1000)),
+            qPrintable(stage.texts.join(u'\n')));
+    }
+}
+
+void WaitingLineTest::skippedRunsKeepTheNote()
+{
+    LineStage stage = periodicLineStage(59);
+    stage.workers = { { 12'000, 0, 60'000 }, { 12'000, 0, 60'000 } };
+    stage.skipsIfRefused = true;
+    QVERIFY(stage.secondsUntil(u"Slow holds"_s, 30) <= 30);
+
+    stage.trace(120);
+    QVERIFY2(stage.line().isTrouble, qPrintable(stage.line().sentence));
 }
 
 void WaitingLineTest::aFewUsualHoldsSuffice()
