@@ -281,10 +281,12 @@ void CardView::showCard(const LockCard& card, const LockSubject& target, const F
 {
     if (!describesSameHold(card, m_card))
         forgetSelections();
-    if (isOtherCardTarget(target, m_target) || !isVisible()) {
+    // The buttons also keep their places behind another page, because the user returns to the same lock.
+    const bool isOtherTarget = isOtherCardTarget(target, m_target);
+    if (isOtherTarget)
         m_step->forgetPlaces();
+    if (isOtherTarget || !isVisible())
         forgetRoom();
-    }
     m_card = card;
     m_target = target;
 

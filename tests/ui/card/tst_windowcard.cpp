@@ -433,6 +433,9 @@ void WindowCardTest::buttonsKeepTheirPlacesWhileTheCardChanges()
     card.reason = u"the holders wait for each other. "_s.repeated(6);
     card.next = { .text = u"Release one of the locks."_s, .action = StepAction::ForceRelease };
     card.releaseCount = 1;
+    view.hide(); // the trace runs on the lock's page
+    view.showCard(card, target);
+    view.show();
     QVERIFY(std::ranges::all_of(movedButtons(), mayMove));
     QVERIFY(view.stepBox()->offersRelease());
     card.releaseCount = 2;
