@@ -63,8 +63,6 @@ AnswerLine::AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent)
     connect(&flow, &TraceFlow::changed, this, &AnswerLine::refreshTrace);
     connect(&flow, &TraceFlow::reportChanged, this, &AnswerLine::refreshTrace);
     connect(m_stop, &QPushButton::clicked, &flow, &TraceFlow::cancel);
-    for (const QPushButton* button : { m_diagnose, m_stop })
-        connect(button, &QPushButton::pressed, this, [this] { m_wasButtonPressed = true; });
     refresh();
     refreshTrace();
 }
@@ -258,16 +256,9 @@ void AnswerLine::keyPressEvent(QKeyEvent* event)
     }
 }
 
-void AnswerLine::mousePressEvent(QMouseEvent* event)
-{
-    m_wasButtonPressed = false;
-    QWidget::mousePressEvent(event);
-}
-
 void AnswerLine::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    // Diagnose and Stop vanish with the first click. The second must not open a page that has Force-release there.
-    if (event->button() == Qt::LeftButton && !m_wasButtonPressed)
+    if (event->button() == Qt::LeftButton)
         m_entries.openHistory(0);
 }
 

@@ -34,7 +34,6 @@ protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
 
@@ -56,7 +55,6 @@ private:
     QPushButton* m_diagnose;
     QToolButton* m_more;
     QPushButton* m_show;
-    bool m_wasButtonPressed = false; // more recently than the line itself
     Tone m_tone = Tone::Neutral;
     double m_tracedShare = 0; // of the running trace's duration
     std::pair<QByteArray, QString> m_announced; // the id and the title

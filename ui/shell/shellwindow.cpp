@@ -36,11 +36,13 @@
 #include <QFileDialog>
 #include <QFileOpenEvent>
 #include <QMenuBar>
+#include <QPointer>
 #include <QStackedWidget>
 #include <QTcpSocket>
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -64,6 +66,39 @@ ConnectionChoice choiceOfMasters(const QList<ConnectionSpec>& masters)
     return choice;
 }
 
+/// Drops the second click of a double-click if the first went to another widget, such as a button that then vanished.
+class StrayClickFilter final : public QObject {
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (!watched->isWidgetType())
+            return false;
+
+        auto* widget = static_cast<QWidget*>(watched);
+        switch (event->type()) {
+        case QEvent::MouseButtonPress:
+            m_pressed = widget;
+            m_isStray = false;
+            return false;
+        case QEvent::MouseButtonDblClick:
+            m_isStray = !m_pressed || (m_pressed != widget && !m_pressed->isAncestorOf(widget));
+            return m_isStray;
+        case QEvent::MouseMove:
+            return m_isStray;
+        case QEvent::MouseButtonRelease:
+            return std::exchange(m_isStray, false);
+        default:
+            return false;
+        }
+    }
+
+private:
+    QPointer<QWidget> m_pressed; // the last receiver; a widget passes a press that it ignores to its parent
+    bool m_isStray = false; // until the mouse button is released
+};
+
 } // namespace
 
 ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
@@ -82,6 +117,7 @@ ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     wireActions();
     wireOverview();
     qApp->installEventFilter(this);
+    qApp->installEventFilter(new StrayClickFilter(this));
     connect(m_bar, &QTabBar::currentChanged, this, &ShellWindow::showCurrent);
     connect(m_bar, &QTabBar::tabCloseRequested, this, [this](int index) {
         DeploymentTab* tab = m_tabs.at(index - 1);

@@ -276,6 +276,7 @@ void LockListTest::aProblemSelectsItsLocks()
     QVERIFY(!problemsOf(ui.window)->selectedLine());
     QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:order:10" });
 
+    QTest::mouseClick(answerOf(ui.window), Qt::LeftButton);
     QTest::mouseDClick(answerOf(ui.window), Qt::LeftButton);
     QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
     QVERIFY(allText(ui.window).contains(QLatin1StringView(worst.first())));
