@@ -127,11 +127,12 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
     return cells;
 }
 
-ProblemCells outdatedProblemCells(const ProblemCells& last)
+ProblemCells outdatedProblemCells(const ProblemCells& last, qint64 goneAtMs)
 {
     ProblemCells cells { .verdict = ProblemCellText::tr("Ended"), .subject = last.subject, .count = last.count };
     if (!cells.subject.isEmpty())
-        cells.sentence = ProblemCellText::tr("The finding about %1 no longer applies.").arg(cells.subject);
+        cells.sentence = ProblemCellText::tr("The finding about %1 applied until %2.")
+                             .arg(cells.subject, wallSecondText(goneAtMs));
     cells.explanation = joinedProblemCells({ cells.verdict, cells.subject, cells.count }, u"\n");
     return cells;
 }

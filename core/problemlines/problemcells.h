@@ -27,7 +27,7 @@ struct ProblemCells {
 /// could start now. Takes some microseconds for each lock of a problem.
 [[nodiscard]] ProblemCells problemCells(
     const OutlineRow& row, const GroupTrend* group, const CardContext& context, bool canTrace);
-/// For a row that is still on screen although the report no longer has it.
-[[nodiscard]] ProblemCells outdatedProblemCells(const ProblemCells& last);
+/// For a row that is still on screen although the report no longer has it. `goneAtMs`: wall clock.
+[[nodiscard]] ProblemCells outdatedProblemCells(const ProblemCells& last, qint64 goneAtMs);
 
 } // namespace lockscope

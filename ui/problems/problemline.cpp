@@ -52,7 +52,7 @@ const ProblemCells& ProblemLine::cells() const
             .buttonText = canDiagnose ? QCoreApplication::translate("lockscope::AnswerLine", "Diagnose") : QString(),
             .sentence = note.sentence,
             .explanation = note.title + u'\n' + note.sentence };
-        return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
+        return m_cells.emplace(isOutdated ? outdatedProblemCells(made, m_goneAtMs) : made);
     }
 
     const SteadyTime start = steadyNow();
@@ -63,7 +63,7 @@ const ProblemCells& ProblemLine::cells() const
         .isForWindow = true };
     const ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
     m_keepCellsUntil = start + problemCardRestPerLock * (row.problem ? std::ssize(row.problem->locks) : 0);
-    return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
+    return m_cells.emplace(isOutdated ? outdatedProblemCells(made, m_goneAtMs) : made);
 }
 
 Tone ProblemLine::tone() const
@@ -77,12 +77,13 @@ Tone ProblemLine::tone() const
     return isCurrent ? urgencyTone(urgencyOf(*row.problem)) : Tone::Neutral;
 }
 
-void ProblemLine::setEntry(const AnswerEntry& latest, bool isGone)
+void ProblemLine::setEntry(const AnswerEntry& latest, qint64 goneAtMs)
 {
-    if (isOutdated != isGone || steadyNow() >= m_keepCellsUntil || !isSameProblemState(row, latest.row))
+    if (m_goneAtMs != goneAtMs || steadyNow() >= m_keepCellsUntil || !isSameProblemState(row, latest.row))
         m_cells.reset();
     AnswerEntry::operator=(latest);
-    isOutdated = isGone;
+    m_goneAtMs = goneAtMs;
+    isOutdated = goneAtMs != 0;
 }
 
 QVariant ProblemLine::data(int role) const

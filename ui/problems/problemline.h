@@ -35,7 +35,9 @@ public:
     [[nodiscard]] bool canShow() const { return !isOutdated && (!isNote() || note.target != AnswerNote::Target::None); }
 
     /// Shows the latest state of an entry. The cells of an unchanged problem with many locks are renewed less often.
-    void setEntry(const AnswerEntry& latest, bool isGone);
+    /// `goneAtMs`: when the entry left the list, by the wall clock; 0 for a current entry.
+    void setEntry(const AnswerEntry& latest, qint64 goneAtMs);
+    [[nodiscard]] qint64 goneAtMs() const { return m_goneAtMs; }
     /// Call it after the setting or presentation mode has changed.
     void forgetCells() { m_cells.reset(); }
 
@@ -45,6 +47,7 @@ public:
 
 private:
     const ProblemLineSetting& m_setting;
+    qint64 m_goneAtMs = 0;
     mutable std::optional<ProblemCells> m_cells;
     mutable SteadyTime m_keepCellsUntil {};
 };

@@ -4,6 +4,7 @@
 #include "common/presentation.h"
 #include "problems/answerpaint.h"
 
+#include <QDateTime>
 #include <QHash>
 #include <QMouseEvent>
 #include <QPainter>
@@ -173,12 +174,19 @@ void ProblemList::placeLines(const QList<AnswerEntry>& entries, const QSet<QByte
     if (row != currentRow())
         selectionModel()->clear();
 
+    // An entry keeps its time when it moves to another line.
+    QHash<QByteArray, qint64> goneAtMs;
+    for (int i = 0; i < count(); ++i) {
+        if (const ProblemLine& old = *line(i); gone.contains(old.row.id))
+            goneAtMs.insert(old.row.id, old.isOutdated ? old.goneAtMs() : QDateTime::currentMSecsSinceEpoch());
+    }
+
     while (count() > entries.size())
         delete takeItem(count() - 1);
     while (count() < entries.size())
         addItem(new ProblemLine(m_setting));
     for (int i = 0; i < count(); ++i)
-        line(i)->setEntry(entries.at(i), gone.contains(entries.at(i).row.id));
+        line(i)->setEntry(entries.at(i), goneAtMs.value(entries.at(i).row.id));
     if (row != currentRow())
         setCurrentRow(row, wasSelected ? QItemSelectionModel::ClearAndSelect : QItemSelectionModel::NoUpdate);
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/restoredialog.h"
+#include "base/durationtext.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "locktable/filterbar.h"
@@ -21,8 +22,11 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QLoggingCategory>
+#include <QPushButton>
 #include <QScopeGuard>
+#include <QSignalSpy>
 #include <QTimer>
 #include <QUuid>
 
@@ -182,6 +186,7 @@ private Q_SLOTS:
     void otherDatabasesAreAnEntry();
     void theListStaysWithinTheTopQuarter();
     void aSlowWorkerIsNotedAndNamedWhileTheButtonsStay();
+    void aSecondClickDoesNotFallThroughAButton();
     void aLockIsReleasedAndRestoredByKeyboard();
     void theMessageFollowsTheLock_data();
     void theMessageFollowsTheLock();
@@ -256,6 +261,28 @@ void AnswerLineTest::theListStaysWithinTheTopQuarter()
 
     QVERIFY2(edge.tops.size() == 1, qPrintable(QDebug::toString(edge.tops)));
     QVERIFY2(*edge.tops.begin() <= 720 / 4, qPrintable(QDebug::toString(edge.tops)));
+}
+
+void AnswerLineTest::aSecondClickDoesNotFallThroughAButton()
+{
+    const ShellFixture window;
+    QListWidget rows(window.shell.get());
+    rows.addItem(u"lock:other"_s);
+    QPushButton start(window.shell.get());
+    connect(&start, &QPushButton::clicked, &start, &QWidget::hide);
+    for (QWidget* part : QList<QWidget*> { &rows, &start }) {
+        part->setGeometry(100, 100, 200, 100);
+        part->show();
+    }
+
+    const QSignalSpy clicks(&rows, &QListWidget::clicked);
+    const QSignalSpy doubleClicks(&rows, &QListWidget::doubleClicked);
+    const QPoint row = rows.viewport()->mapTo(window.shell.get(), rows.visualItemRect(rows.item(0)).center());
+    QTest::mouseDClick(window.shell->windowHandle(), Qt::LeftButton, {}, row);
+    QVERIFY(start.isHidden() && rows.selectedItems().isEmpty() && clicks.isEmpty() && doubleClicks.isEmpty());
+
+    QTest::mouseDClick(window.shell->windowHandle(), Qt::LeftButton, {}, row);
+    QCOMPARE(doubleClicks.size(), 1);
 }
 
 void AnswerLineTest::aSlowWorkerIsNotedAndNamedWhileTheButtonsStay()
@@ -429,9 +456,16 @@ void AnswerLineTest::underThePointerOnlyAWorseEntryComesFirst()
     answers.add("lock:b");
     QVERIFY(answers.says(0, u"lock:a") && answers.list.count() == 3);
 
+    const qint64 beforeMs = QDateTime::currentMSecsSinceEpoch();
     answers.report.problems.erase(answers.report.problems.begin() + 1);
     answers.refresh();
     QVERIFY(answers.says(0, u"Ended\nlock:a") && !answers.list.line(0)->canShow());
+    const qint64 goneAtMs = answers.list.line(0)->goneAtMs();
+    QVERIFY(goneAtMs >= beforeMs);
+    QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > goneAtMs);
+    answers.refresh();
+    QCOMPARE(answers.list.line(0)->goneAtMs(), goneAtMs);
+    QVERIFY(answers.list.line(0)->cells().sentence.contains(wallSecondText(goneAtMs)));
     answers.list.setAimedAt(false);
     QVERIFY(answers.says(0, u"lock:b") && answers.list.count() == 2);
 }
