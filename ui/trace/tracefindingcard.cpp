@@ -68,7 +68,7 @@ void TraceFindingCard::setField(QLabel* field, const QString& text)
     m_form->labelForField(field)->setHidden(text.isEmpty());
 }
 
-void TraceFindingCard::showHeading(const TraceFinding& finding, const Problem* ended)
+void TraceFindingCard::showHeading(const TraceFinding& finding, const Problem* ended, qint64 asOfMs)
 {
     m_tone = std::array { Tone::Info, Tone::Warning, Tone::Danger }[size_t(finding.severity)];
     // As in the problem panel, red means that clients are blocked.
@@ -82,14 +82,18 @@ void TraceFindingCard::showHeading(const TraceFinding& finding, const Problem* e
         m_heading->setState(m_tone, QStringLiteral("history"),
             dated.arg(traceKindTitle(finding.kind), wallTimeText(ended->endedAtMs).section(u'.', 0, 0)));
     } else {
-        m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
+        // The evidence is in the present tense, and its ages count from the end of the trace.
+        const QString heading = traceFindingHeading(finding);
+        m_heading->setState(
+            m_tone, toneIcon(m_tone), asOfMs == 0 ? heading : tr("%1, as of %2").arg(heading, wallSecondText(asOfMs)));
     }
     setAccessibleName(m_heading->text());
 }
 
-void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceReport& report, const Problem* ended)
+void TraceFindingCard::showFinding(
+    const TraceFinding& finding, const TraceReport& report, const Problem* ended, qint64 asOfMs)
 {
-    showHeading(finding, ended);
+    showHeading(finding, ended, asOfMs);
 
     const bool isRepeatedMistake = finding.count > 1 && finding.kind > TraceFinding::Kind::Deadlock
         && finding.kind < TraceFinding::Kind::SilentHolder;

@@ -23,8 +23,10 @@ class TraceFindingCard final : public QWidget {
     Q_OBJECT
 public:
     explicit TraceFindingCard(QWidget* parent);
-    /// `ended` is the finding's problem if that is over, and otherwise null.
-    void showFinding(const TraceFinding& finding, const TraceReport& report, const Problem* ended = nullptr);
+    /// `ended` is the finding's problem if that is over, and otherwise null. `asOfMs` is the end of a finished trace by
+    /// the wall clock, and 0 while the trace runs.
+    void showFinding(
+        const TraceFinding& finding, const TraceReport& report, const Problem* ended = nullptr, qint64 asOfMs = 0);
     /// For a problem without a finding or a hold. `now` is the time of its report.
     void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
     /// A finding about the lock of the page has no buttons, because the page has them. Call it after each change.
@@ -35,7 +37,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void showHeading(const TraceFinding& finding, const Problem* ended);
+    void showHeading(const TraceFinding& finding, const Problem* ended, qint64 asOfMs);
     void setField(QLabel* field, const QString& text);
 
     Tone m_tone = Tone::Info;

@@ -112,7 +112,7 @@ void TracePanel::buildButtons()
 
     connect(m_stop, &QPushButton::clicked, &m_trace.flow(), &TraceFlow::cancel);
     connect(m_find, &QPushButton::clicked, this, &TracePanel::traceRequested);
-    connect(m_find, &QPushButton::clicked, this, &TracePanel::prepare);
+    connect(m_find, &QPushButton::clicked, this, &TracePanel::offerTrace);
 }
 
 QWidget* TracePanel::buildResults()
@@ -161,13 +161,6 @@ void TracePanel::setHolds(const SharedHoldChart& chart, const HoldPeriod& figure
 
 bool TracePanel::canSave() const { return shownReport() && shownReport()->isFinal; }
 
-void TracePanel::offerTrace()
-{
-    if (m_trace.flow().step() == TraceFlow::Step::Running || hasEvidence())
-        return;
-    prepare();
-}
-
 bool TracePanel::isSelected(qint32 database, const QList<QByteArray>& keys) const
 {
     return m_locks.isEverything() || std::ranges::any_of(keys, [&](const QByteArray& key) {
@@ -189,16 +182,7 @@ bool TracePanel::givesAdvice(const QString& advice) const
         m_fixes, [&advice](const QString& fix) { return !fix.isEmpty() && advice.contains(fix); });
 }
 
-bool TracePanel::hasEvidence() const
-{
-    const TraceReport* report = shownReport();
-    if (!report || !m_locks.key)
-        return report && !m_trace.flow().reportKey();
-    const auto isAsked = [this](const TracedLock& lock) { return isSelected(lock.database, { lock.key }); };
-    return std::ranges::any_of(report->locks, isAsked) || std::ranges::any_of(report->stalledKeys, isAsked);
-}
-
-void TracePanel::prepare()
+void TracePanel::offerTrace()
 {
     m_message->clear();
     LockRecord lock;
@@ -386,6 +370,7 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
     const bool isProblemFirst = !keepsTableFirst && count > 0 && findings.first().severity != TraceSeverity::Info;
     m_resultColumn->setDirection(isProblemFirst ? QBoxLayout::BottomToTop : QBoxLayout::TopToBottom);
 
+    const qint64 untilMs = m_trace.flow().reportStart().toMSecsSinceEpoch() + report.durationMs;
     m_fixes.clear();
     while (m_cards.size() > count)
         delete m_cards.takeLast();
@@ -397,7 +382,7 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
 
         if (const TraceFinding* finding = findings.at(i).finding) {
             const Problem* ended = endedProblemOf(*finding, diagnosis);
-            m_cards.at(i)->showFinding(*finding, report, ended);
+            m_cards.at(i)->showFinding(*finding, report, ended, report.isFinal ? untilMs : 0);
             if (!ended)
                 m_fixes << finding->fix << traceKindFix(finding->kind);
         } else {

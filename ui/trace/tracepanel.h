@@ -36,7 +36,7 @@ public:
     /// The recorded holds of the locks; `chart` may be null.
     void setHolds(const SharedHoldChart& chart, const HoldPeriod& figures);
     [[nodiscard]] const LockClients& clients() const { return m_clients; }
-    /// Asks for consent to another trace if the latest one has nothing about these locks.
+    /// Asks for consent to another trace of these locks, unless a trace is running.
     void offerTrace();
     [[nodiscard]] bool hasDeadlock() const; ///< among the findings about these locks
     /// Whether a finding that has not ended is shown with a fix that `advice` contains.
@@ -66,10 +66,8 @@ private:
     void buildButtons();
     [[nodiscard]] QWidget* buildResults();
     [[nodiscard]] QWidget* buildOffer();
-    void prepare();
     void markOfferedKey();
     [[nodiscard]] const TraceReport* shownReport() const;
-    [[nodiscard]] bool hasEvidence() const; ///< about m_locks
     [[nodiscard]] bool isSelected(qint32 database, const QList<QByteArray>& keys) const;
     [[nodiscard]] QString originText() const;
     void refreshControls();

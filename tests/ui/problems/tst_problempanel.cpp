@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 #include "assessment/thresholds.h"
+#include "base/durationtext.h"
 #include "base/text/translations.h"
 #include "card/cardview.h"
 #include "common/presentation.h"
@@ -401,6 +402,7 @@ static StoryPage* openTrace(const DeploymentTab& tab)
 {
     sendLockRequest(*tab.view(), LockRequest::Action::History, {});
     tab.registry().action(ActionId::Trace)->trigger();
+    tab.findChild<TraceFlow*>()->cancel(); // declines another trace
     return tab.findChild<StoryPage*>();
 }
 
@@ -412,6 +414,8 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QCOMPARE(m_tab->pages().current(), ActionId::ShowHistory);
         QCOMPARE(flow().step(), TraceFlow::Step::Idle); // the diagnosis already has the evidence
         QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().startsWith(problemKindTitle(kind)));
+        const qint64 endMs = flow().reportStart().toMSecsSinceEpoch() + flow().report()->durationMs;
+        QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().endsWith(wallSecondText(endMs)));
         const LockChronicle& shown = m_tab->findChild<StoryView*>()->chronicle();
         QTRY_VERIFY2(shown.sentence.startsWith(problemKindTitle(kind)), qPrintable(shown.sentence));
         QVERIFY(std::ranges::any_of(shown.story,

@@ -95,12 +95,11 @@ struct TracedWindow {
         return window.model()->index(rowOf(key), int(column)).data().toString();
     }
     void trigger(ActionId id) const { window.registry().action(id)->trigger(); }
-    /// Opens the evidence, and asks for a new trace even if the latest one covers the selection.
+    /// Opens the evidence, and asks for a new trace.
     void propose() const
     {
         window.pages().open(ActionId::FocusTable);
         trigger(ActionId::Trace);
-        button(window, "findClients").click();
     }
     [[nodiscard]] TracePanel& page() const { return *window.findChild<TracePanel*>(); }
     [[nodiscard]] TraceConsent& question() const { return *window.findChild<TraceConsent*>(); }
@@ -204,6 +203,7 @@ private Q_SLOTS:
     void theDemoHasASlowWorker();
     void showsDatabasesAndBounds();
     void oneButtonFindsTheClients();
+    void diagnoseAsksDespiteAnEarlierTrace();
 };
 
 void TracePanelTest::showsDatabasesAndBounds()
@@ -264,6 +264,17 @@ void TracePanelTest::oneButtonFindsTheClients()
 
     Presentation::instance().setOn(true);
     QVERIFY2(clients().startsWith(u"client ") && !clients().contains(u"billing"), qPrintable(clients()));
+}
+
+void TracePanelTest::diagnoseAsksDespiteAnEarlierTrace()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open() && ui.select("lock:invoices") && ui.trace(lock));
+    ui.window.pages().open(ActionId::FocusTable);
+
+    sendLockRequest(*ui.window.view(), LockRequest::Action::Trace, { { { "lock:invoices", 0 } } });
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent) && ui.question().isVisible());
 }
 
 void TracePanelTest::needsConsentAndAnOverride()
