@@ -10,6 +10,8 @@
 
 #include <QEvent>
 
+#include <algorithm>
+
 namespace lockscope {
 
 PeriodCard::PeriodCard(QWidget* parent)
@@ -40,7 +42,12 @@ void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, co
 {
     m_state->setState(isInUse ? Tone::Info : Tone::Neutral, {}, isInUse ? tr("In use") : tr("History"));
     m_title->setText(title);
-    m_period->setText(picture.chart ? periodHoldsText(picture.figures.holds, picture.figures.period) : QString());
+
+    // The axis has a margin after the latest hold, which can lie in the future.
+    ChartPeriod period = picture.figures.period;
+    if (picture.chart)
+        period.untilMs = std::clamp(picture.chart->known.untilMs, period.fromMs, period.untilMs);
+    m_period->setText(picture.chart ? periodHoldsText(picture.figures.holds, period) : QString());
     m_rows = picture.chart ? periodFacts(picture, traced) : QList<FactRows::Row>();
     m_facts->setRows(m_rows);
 }

@@ -338,9 +338,11 @@ HistoryQuery StoryPage::query() const
         query.sinceMs = (m_isOpened ? m_chart->known.untilMs : QDateTime::currentMSecsSinceEpoch()) - presetMs();
     }
 
-    // What the user has zoomed to must not leave the history as time passes.
+    // What the user has zoomed to or selected must not leave the history as time passes.
     if (m_lanes->isPeriodChosen())
         query.sinceMs = std::clamp<qint64>(m_lanes->axis().from(), 0, query.sinceMs);
+    if (m_lanes->selection().isSet())
+        query.sinceMs = std::clamp<qint64>(m_lanes->selection().fromMs, 0, query.sinceMs);
     return query;
 }
 

@@ -136,6 +136,8 @@ private Q_SLOTS:
     void aSingleUnusualHoldIsVisibleAtEveryZoom();
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
+    void theCardNamesNoFutureTime();
+    void aSelectionBeforeThePeriodKeepsItsHolds();
     void theChartTakesTheFocus();
     void aShortHistoryNamesItsStart();
     void theListNamesOnlyAPeriodThatIsShown();
@@ -319,6 +321,32 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
         QTest::keyClick(&shop.view, Qt::Key_Plus);
     QTest::keyClick(&shop.view, Qt::Key_Return);
     QVERIFY(lists(1));
+}
+
+void HoldChartTest::theCardNamesNoFutureTime()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(300);
+    QVERIFY(shop.open() && shop.zoom(shop.startMs, shop.startMs + 3'600'000));
+
+    const QString card = visibleText(*shop.page.findChild<QWidget*>(u"periodCard"_s));
+    QVERIFY2(card.contains(u" to "_s + wallSecondText(shop.view.picture().chart->known.untilMs)), qPrintable(card));
+}
+
+void HoldChartTest::aSelectionBeforeThePeriodKeepsItsHolds()
+{
+    if (isRecorded())
+        QSKIP("The period of an opened recording does not move.");
+
+    ChartedPage shop(false);
+    shop.addUsual(4000);
+    QVERIFY(shop.open());
+    QTest::keyClick(shop.page.findChild<QComboBox*>(u"storyPeriod"_s), Qt::Key_Home);
+    const HoldPicture& picture = shop.view.picture();
+    QTRY_VERIFY_WITH_TIMEOUT(picture.chart && picture.chart->known.fromMs > shop.startMs + 30'000, chartPatience);
+
+    shop.view.select({ shop.startMs + 1030, shop.startMs + 1230 });
+    QTRY_COMPARE_WITH_TIMEOUT(picture.figures.holds, 5, chartPatience);
 }
 
 void HoldChartTest::theListNamesOnlyAPeriodThatIsShown()
