@@ -2782,6 +2782,10 @@
         <source>The trace that ended at %1 may have missed problems: %2.</source>
         <translation>于 %1 结束的跟踪可能遗漏了问题：%2。</translation>
     </message>
+    <message>
+        <source>%1 is held most of the time, mostly by a few holds of at least %2 instead of %3.</source>
+        <translation>%1 大部分时间都被持有，主要是因为少数几次持有耗时至少 %2，而不是 %3。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
@@ -20757,16 +20761,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>The finding about %1 no longer applies.</source>
-        <translation>关于 %1 的发现已不再适用。</translation>
-    </message>
-    <message>
         <source>Diagnose</source>
         <translation>诊断</translation>
     </message>
     <message>
         <source>%1 (observed at %2)</source>
         <translation>%1（观察于 %2）</translation>
+    </message>
+    <message>
+        <source>The finding about %1 applied until %2.</source>
+        <translation>关于 %1 的发现在 %2 之前适用。</translation>
     </message>
 </context>
 <context>
@@ -29883,6 +29887,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1, last seen at %2</source>
         <translation>%1，最后出现于 %2</translation>
+    </message>
+    <message>
+        <source>%1, as of %2</source>
+        <translation>%1，截至 %2</translation>
     </message>
 </context>
 <context>

@@ -26,6 +26,7 @@
 #include "shell/overviewpage.h"
 #include "shell/preferencesdialog.h"
 #include "shell/storedtabs.h"
+#include "shell/strayclickfilter.h"
 #include "tab/deploymenttab.h"
 #include "tab/pagebar.h"
 #include "tab/pagelist.h"
@@ -36,13 +37,11 @@
 #include <QFileDialog>
 #include <QFileOpenEvent>
 #include <QMenuBar>
-#include <QPointer>
 #include <QStackedWidget>
 #include <QTcpSocket>
 #include <QToolButton>
 
 #include <algorithm>
-#include <utility>
 
 namespace lockscope {
 
@@ -65,39 +64,6 @@ ConnectionChoice choiceOfMasters(const QList<ConnectionSpec>& masters)
     choice.furtherMasters = masters.sliced(1);
     return choice;
 }
-
-/// Drops the second click of a double-click if the first went to another widget, such as a button that then vanished.
-class StrayClickFilter final : public QObject {
-public:
-    using QObject::QObject;
-
-    bool eventFilter(QObject* watched, QEvent* event) override
-    {
-        if (!watched->isWidgetType())
-            return false;
-
-        auto* widget = static_cast<QWidget*>(watched);
-        switch (event->type()) {
-        case QEvent::MouseButtonPress:
-            m_pressed = widget;
-            m_isStray = false;
-            return false;
-        case QEvent::MouseButtonDblClick:
-            m_isStray = !m_pressed || (m_pressed != widget && !m_pressed->isAncestorOf(widget));
-            return m_isStray;
-        case QEvent::MouseMove:
-            return m_isStray;
-        case QEvent::MouseButtonRelease:
-            return std::exchange(m_isStray, false);
-        default:
-            return false;
-        }
-    }
-
-private:
-    QPointer<QWidget> m_pressed; // the last receiver; a widget passes a press that it ignores to its parent
-    bool m_isStray = false; // until the mouse button is released
-};
 
 } // namespace
 
