@@ -118,4 +118,10 @@ const LockRecord* SessionTrace::latest(const LockRecord& hold) const
     return lock && lock->key == hold.key && lock->token == hold.token ? lock : nullptr;
 }
 
+bool SessionTrace::hasEnded(const LockRecord& hold) const
+{
+    const LockRecord* lock = latest(hold);
+    return m_findLock && !m_session.past() && hold.id.isValid() && (!lock || lock->firstSeen != hold.firstSeen);
+}
+
 } // namespace lockscope

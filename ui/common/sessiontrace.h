@@ -35,6 +35,8 @@ public:
     void setLockFinder(std::function<const LockRecord*(LockId)> find) { m_findLock = std::move(find); }
     /// The same hold with the latest evidence; null if it has ended. Valid until the next delta.
     [[nodiscard]] const LockRecord* latest(const LockRecord& hold) const;
+    /// Whether the table has listed this hold, and has dropped or replaced it since.
+    [[nodiscard]] bool hasEnded(const LockRecord& hold) const;
 
 Q_SIGNALS:
     void refusalChanged();

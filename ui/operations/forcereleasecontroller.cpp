@@ -43,9 +43,9 @@ bool isSameReading(const LockRecord& one, const LockRecord& other)
         && one.confidence == other.confidence && &*one.extras == &*other.extras;
 }
 
-/// A batch rereads only a few locks per second, so it would show an ended hold as held long after the list has dropped
-/// it. This reads each such lock once, out of turn, for as long as `dialog` exists.
-void rereadEndedHolds(LockRelease& release, const SessionTrace& trace, QObject* dialog)
+/// The reads of a review miss a holder that returns between two of them, and a batch reads only a few locks per second.
+/// This reports each hold that the list has dropped, and reads its lock once, for as long as `dialog` exists.
+void followEndedHolds(LockRelease& release, const SessionTrace& trace, QObject* dialog)
 {
     auto* timer = new QTimer(dialog);
     QObject::connect(timer, &QTimer::timeout, &release, [&release, &trace, reread = QSet<qsizetype>()]() mutable {
@@ -55,9 +55,10 @@ void rereadEndedHolds(LockRelease& release, const SessionTrace& trace, QObject* 
         const qsizetype limit = reread.size() + mostEndedHoldReads;
         for (qsizetype i = 0; i < release.review().count() && reread.size() < limit; ++i) {
             const ReleaseCandidate& lock = release.review().at(i);
-            const bool isShownAsHeld = lock.look == ReleaseCandidate::Look::Same && lock.seen.id.isValid();
-            if (isShownAsHeld && !reread.contains(i) && !trace.latest(lock.seen)) {
+            const bool showsListedHold = lock.look == ReleaseCandidate::Look::Same && !lock.adopted && !lock.isPicked;
+            if (showsListedHold && !reread.contains(i) && trace.hasEnded(lock.seen)) {
                 reread.insert(i);
+                release.decide([i](ReleaseReview& review) { review.noteEnded(i); });
                 release.lookAt(i);
             }
         }
@@ -160,8 +161,7 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     if (geometry.isValid())
         m_dialog->setGeometry(geometry);
     listen(release, m_dialog);
-    if (release->review().count() > LockRelease::mostWeighed)
-        rereadEndedHolds(*release, m_session.trace(), m_dialog);
+    followEndedHolds(*release, m_session.trace(), m_dialog);
     connect(m_dialog, &QDialog::finished, this, [this, dialog = m_dialog.data()] {
         m_draftKey = dialog->review().at(0).seen.key;
         m_draftReason = dialog->review().finished() ? QString() : dialog->entries().order.reason;

@@ -209,7 +209,9 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 {
     if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
         return false;
-    return candidate.condition || candidate.expectedDeadline || candidate.hasSharedToken();
+
+    const bool hasEnded = candidate.guards.value(candidate.seen.token).isBroken;
+    return candidate.condition || candidate.expectedDeadline || hasEnded || candidate.hasSharedToken();
 }
 
 const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candidate) const

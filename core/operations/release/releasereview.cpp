@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releasereview.h"
 
+#include "assessment/holdidentity.h"
 #include "base/lookup.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
@@ -55,6 +56,15 @@ HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& toke
             && std::chrono::seconds(found.idleSeconds) + idleResolution < found.at - seen.verifiedAt;
     }
     return guard;
+}
+
+/// A holder that writes the same token for each hold may return with it, and only this guard tells the holds apart.
+void guardEndedHold(ReleaseCandidate& candidate)
+{
+    const LockRecord& seen = candidate.seen;
+    const bool isSoleHolder = seen.hasToken && !candidate.isNamed && listedHolders(seen).size() < 2;
+    if (isSoleHolder && !identifiesHold(tokenScopeOf(seen.token, seen.type, candidate.family())))
+        candidate.guards[seen.token].isBroken = true;
 }
 
 /// The first read of a selected holder defines the hold. Later reads are compared with it.
@@ -131,8 +141,11 @@ InspectRequest ReleaseReview::nextRequest(qsizetype index)
 /// Once a read has shown that a hold ended, the same token belongs to another hold.
 void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
 {
+    if (!mayBeHeldWith(candidate.found, candidate.seen.token))
+        guardEndedHold(candidate);
     if (!m_planner.isGuarded(candidate))
         return;
+
     for (const QByteArray& token : m_planner.meantTokens(candidate)) {
         if (!candidate.guards.contains(token))
             candidate.guards.insert(token, firstGuardOf(candidate, token));
@@ -140,6 +153,8 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
     for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
         guard->isBroken = !fitsGuard(*guard, candidate.found, guard.key());
 }
+
+void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index]); }
 
 bool ReleaseReview::allLooked() const
 {

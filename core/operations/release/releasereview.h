@@ -57,6 +57,8 @@ public:
 
     void setPending(qsizetype index);
     void setLook(qsizetype index, const Result<LockInspection>& inspection);
+    /// A watch has seen the selected hold end. From the next look on, a token that can repeat means another hold.
+    void noteEnded(qsizetype index);
     void setImpact(qsizetype index, const Result<ReleaseImpact>& impact);
     /// Replaces ReleaseImpact::known with a later record of the same hold. Does nothing before the impact is read.
     void setKnown(qsizetype index, const SharedLock& hold)

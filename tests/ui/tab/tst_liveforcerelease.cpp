@@ -27,6 +27,7 @@ class LiveForceReleaseTest final : public QObject {
 private Q_SLOTS:
     void filterSortSelectRelease();
     void showsAColleaguesRelease();
+    void aThreadsNextHoldNeedsANewChoice();
 };
 
 void LiveForceReleaseTest::filterSortSelectRelease()
@@ -90,12 +91,9 @@ void LiveForceReleaseTest::filterSortSelectRelease()
     QVERIFY(!look->exists);
 }
 
-void LiveForceReleaseTest::showsAColleaguesRelease()
+static auto watchingFactory(const CliFixture& cli)
 {
-    CliFixture cli(cliPath());
-    cli.ask({ "SET", "lock:a", "worker-3", "EX", "600" });
-    Settings settings = Settings::inMemory();
-    const auto factory = [&](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+    return [&cli](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
         DeploymentOptions options;
         options.specs = { choice.spec };
         options.auditFile = cli.path(QStringLiteral("window.sqlite"));
@@ -103,13 +101,47 @@ void LiveForceReleaseTest::showsAColleaguesRelease()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    TabInShell host(factory, settings, {});
+}
+
+void LiveForceReleaseTest::showsAColleaguesRelease()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "SET", "lock:a", "worker-3", "EX", "600" });
+    Settings settings = Settings::inMemory();
+    TabInShell host(watchingFactory(cli), settings, {});
     host.window.connectTo({ cli.server().spec(), false, {} });
     QTRY_VERIFY_WITH_TIMEOUT(cli.ask({ "PUBSUB", "NUMSUB", announcementChannel }).endsWith(" 1"), 20000);
     QCOMPARE(cli.run(QStringLiteral("force-release lock:a --any-token --yes --reason <b>INC-7").split(u' ')).status, 0);
     const auto* strip = host.window.findChild<MessageStrip*>(QStringLiteral("announcements"));
     QTRY_VERIFY_WITH_TIMEOUT(strip->text().endsWith(u"force-released lock:a: \"<b>INC-7\""), 20000);
     QVERIFY(strip->isVisibleTo(&host.window));
+}
+
+void LiveForceReleaseTest::aThreadsNextHoldNeedsANewChoice()
+{
+    using Look = ReleaseCandidate::Look;
+    CliFixture cli(cliPath());
+    const auto acquire = [&cli] {
+        cli.ask({ "EVAL", "redis.call('hincrby', KEYS[1], ARGV[1], 1) redis.call('pexpire', KEYS[1], 600000)", "1",
+            "lock:a", "3ef1408e-f7e4-45d0-afcd-2e02f6f4a411:22" });
+    };
+    acquire();
+    Settings settings = Settings::inMemory();
+    TabInShell host(watchingFactory(cli), settings, {});
+    host.window.connectTo({ cli.server().spec(), false, {} });
+    const LockTableModel* model = host.window.model();
+    QTRY_VERIFY_WITH_TIMEOUT(host.window.status().completeness.complete && model->recordAt(0), 20000);
+    const LockRecord selected = *model->recordAt(0);
+
+    // The hold ends before the dialog opens, so that only the watch can know.
+    cli.ask({ "DEL", "lock:a" });
+    QTRY_COMPARE_WITH_TIMEOUT(model->totalCount(), 0, 20000);
+    acquire();
+    host.window.forceRelease()->open({ selected });
+    const ForceReleaseDialog* dialog = host.window.forceRelease()->dialog();
+    QVERIFY(dialog);
+    QTRY_COMPARE_WITH_TIMEOUT(dialog->review().at(0).look, Look::HolderChanged, 20000);
+    QCOMPARE(dialog->review().targetCount(), 0);
 }
 
 } // namespace lockscope

@@ -13,6 +13,8 @@ private Q_SLOTS:
     void pendingTargetsBlock();
     void onlyWhatIsAsSeenIsSent();
     void aChangedHolderNeedsAdoption();
+    void aReturningHolderIsAnotherHold_data();
+    void aReturningHolderIsAnotherHold();
     void anyTokenTakesAllThatExist();
     void atMostTen();
     void resultsFindTheirTargets();
@@ -117,6 +119,42 @@ void ReleaseReviewTest::aChangedHolderNeedsAdoption()
     QCOMPARE(review.targets().at(0).expectedToken, QByteArray("22"));
     review.setLook(0, found("222"));
     QVERIFY(review.targets().isEmpty());
+}
+
+void ReleaseReviewTest::aReturningHolderIsAnotherHold_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<QByteArray>("between"); // the token that a read finds in between
+    QTest::addColumn<bool>("hasWatchSeenEnd");
+    QTest::addColumn<bool>("isSameHold");
+
+    const QByteArray process = "worker-3.example.com:4711";
+    const QByteArray random = "9f8c1e52a7b34d60b1c7e0a45d2f6389";
+    QTest::newRow("held throughout") << process << process << false << true;
+    QTest::newRow("free in between") << process << QByteArray() << false << false;
+    QTest::newRow("another holder in between") << process << random << false << false;
+    QTest::newRow("back between two reads") << process << process << true << false;
+    QTest::newRow("a restored hold") << random << QByteArray() << true << true;
+}
+
+void ReleaseReviewTest::aReturningHolderIsAnotherHold()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const QByteArray, between);
+    QFETCH(const bool, hasWatchSeenEnd);
+    QFETCH(const bool, isSameHold);
+    ReleaseReview review({ lock("lock:a", token) });
+    review.setLook(0, found(token));
+    review.setLook(0, found(between));
+    if (hasWatchSeenEnd)
+        review.noteEnded(0);
+
+    review.setLook(0, found(token));
+    QCOMPARE(review.targetCount(), isSameHold ? 1 : 0);
+
+    review.adopt(0);
+    review.setLook(0, found(token));
+    QCOMPARE(review.targetCount(), 1);
 }
 
 void ReleaseReviewTest::anyTokenTakesAllThatExist()
