@@ -171,10 +171,7 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
         return groupAnswer(AnswerRank::Slowdown, news, AnswerWords::tr("Slower than usual"), slowdownSentence(news));
     if (news.isWaitedFor())
         return groupAnswer(AnswerRank::Waiting, news, AnswerWords::tr("Clients wait"), waitingSentence(news));
-
-    // Nobody can acquire a lock that is held.
-    const bool isOnlyLockHeld = news.trend && !news.trend->hasOtherKeys && news.trend->unchangedMs > 0;
-    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead && !isOnlyLockHeld) {
+    if (news.has(ActivityNote::Kind::Quiet) && reading.tally.quietSinceMs == 0 && !news.hasLead) {
         return groupAnswer(AnswerRank::Quiet, news, AnswerWords::tr("Quiet"),
             AnswerWords::tr("%1 has not been acquired since %2.")
                 .arg(news.name(), wallSecondText(news.row->group.quietSinceMs)));

@@ -7,9 +7,7 @@ namespace lockscope {
 
 QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group)
 {
-    // The hold of a group's only key explains the silence.
-    const bool isExplained = !group || (!group->hasOtherKeys && group->holds.held > 0)
-        || (row.lead && row.lead->lead.cause == LeadCause::Overdue);
+    const bool isExplained = !group || (row.lead && row.lead->lead.cause == LeadCause::Overdue);
     const QString quiet = isExplained ? QString() : quietSinceText(group->quietSinceMs);
     QStringList parts = row.lead ? QStringList { quiet, text } : QStringList { text, quiet };
     parts.removeAll(QString());

@@ -13,6 +13,8 @@ namespace {
 
 /// In its first seconds, a trace has seen too few holds for stable figures.
 constexpr qint64 shortestTellingTraceMs = 5000;
+/// Shows an improvement sooner than liveHoldsMs does.
+constexpr qint64 recentSpanMs = 20'000;
 
 /// A trace that was stopped at once, or that followed an idle key of the group, has not seen the holds in question.
 bool provesNoWaits(const ContentionGroup& group, const Contention& all)
@@ -61,8 +63,12 @@ void followSlowCause(TracedCause& traced, const LockTrends& trends)
     if (!isAboutSlowHolds(traced.group) || (traced.state != Dated && traced.state != Live))
         return;
 
+    // One very long hold would otherwise keep the cause current for all of liveHoldsMs.
+    const auto trend = std::ranges::find(trends.groups(), traced.place(), &GroupTrend::place);
+    const bool hasSpellEnded = trend != trends.groups().end() && trend->slow.endedMs > traced.startedMs;
+
     const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
-    const ActivityLog::Latest live = log.latest(traced.place(), liveHoldsMs);
+    const ActivityLog::Latest live = log.latest(traced.place(), hasSpellEnded ? recentSpanMs : liveHoldsMs);
     if (!trends.areHoldsTimed()) {
         traced.state = Dated;
     } else if (doLiveHoldsShow(traced, live)) {
@@ -76,7 +82,6 @@ void followSlowCause(TracedCause& traced, const LockTrends& trends)
 /// The figures of a trace cover all of its time, so they still show a trouble that has ended since it began.
 void followRunningCause(TracedCause& traced, const LockTrends& trends)
 {
-    constexpr qint64 recentSpanMs = 20'000;
     const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
     const ActivityLog::Latest recent = log.latest(traced.place(), recentSpanMs);
     const ActivityLog::Latest live = log.latest(traced.place(), liveHoldsMs);

@@ -191,7 +191,7 @@ void LockTrends::sample(const TrendReading& reading)
         next.role = continuedRoleOf(group, next, wasCounting);
 
         addSeconds(next.rhythm, now.sums.acquisitions);
-        next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
+        next.quietSinceMs = m_isCounting && !next.isOnlyLockHeld() ? next.rhythm.quietSinceMs() : 0;
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
         next.waiting = continuedWaiting(group, now, elapsed);
         if (next.role == LockRole::Mutex && !reading.isPolling)
@@ -320,7 +320,11 @@ std::optional<double> LockTrends::currentRate() const
 qint64 LockTrends::quietSinceMs() const
 {
     const qint64 sinceMs = m_isCounting ? m_rhythm.quietSinceMs() : 0;
-    const auto explainsPause = [&](const GroupTrend& group) { return group.slow.explains(m_endMs - sinceMs); };
+    const bool isNoGroupQuiet = quietGroupCount() == 0;
+    const auto explainsPause = [&](const GroupTrend& group) {
+        const bool isHeldUp = group.isOnlyLockHeld() && group.rhythm.quietSinceMs() != 0;
+        return (isHeldUp && isNoGroupQuiet) || group.slow.explains(m_endMs - sinceMs);
+    };
     return std::ranges::any_of(m_groups, explainsPause) ? 0 : sinceMs;
 }
 

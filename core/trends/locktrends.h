@@ -29,6 +29,8 @@ struct GroupTrend {
     SlowSpell slow {}; ///< only of a mutex
     qint64 unchangedMs = 0; ///< for which a lock has been held while no hold began or ended
 
+    /// Nobody can acquire a lock of the group then, so the group is not quiet.
+    [[nodiscard]] bool isOnlyLockHeld() const { return !hasOtherKeys && holds.held > 0; }
     /// The pattern, or the key if the group has had only one.
     [[nodiscard]] const QByteArray& name() const
     {
@@ -81,7 +83,7 @@ public:
     [[nodiscard]] qsizetype totalsSpan() const;
     /// Acquisitions of all locks per second. Rare ones are averaged over a longer time. Empty while nothing is counted.
     [[nodiscard]] std::optional<double> currentRate() const;
-    /// As GroupTrend::quietSinceMs, for all locks. A pause that one of several slow holds explains does not count.
+    /// As GroupTrend::quietSinceMs, for all locks. A pause that a long hold explains does not count.
     [[nodiscard]] qint64 quietSinceMs() const;
     [[nodiscard]] bool isObserved() const { return m_isObserved; } ///< during the latest second
     [[nodiscard]] bool areHoldsTimed() const { return m_areHoldsTimed; } ///< likewise; polling cannot time them

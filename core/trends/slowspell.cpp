@@ -105,6 +105,16 @@ qint64 firstSlowHoldMs(const SlowSpell& spell, const ActivityLog& log, const Loc
 
 bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, otherMs) > 2 * std::min(oneMs, otherMs); }
 
+/// The spell's figure, unless each of its latest slow holds differs from that twofold.
+qint64 latestSlowMsOf(const SlowSpell& spell, const ActivityLog& log, const LockPlace& place)
+{
+    const qint64 spanMs = std::max(liveHoldsMs, 2 * log.latest(place, liveHoldsMs).sums.lengths.longestMs());
+    const HoldLengths slow = log.latest(place, spanMs).sums.lengths.atLeast(leastSlowMsOf(spell.usualMs, spell.slowMs));
+
+    const bool haveChanged = slow.below(2 * spell.slowMs).count() == 0 || slow.atLeast(spell.slowMs / 2).count() == 0;
+    return slow.count() >= 2 && haveChanged ? slow.medianMs() : spell.slowMs;
+}
+
 /// No hold is long until a usual one is known.
 qint64 leastLongHoldMs(const HoldLengths& usual)
 {
@@ -187,6 +197,8 @@ void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const Lon
         const bool doesRunLast = (isRunTimed || run.untimedMs > 0) && 3 * busy >= 1;
         if (isOngoing() && !doesRunLast && !doesSlowSpellLast(*this, live.lengths, busy))
             endedMs = log.endMs();
+        else if (isOngoing() && isRunTimed)
+            slowMs = latestSlowMsOf(*this, log, place);
     } else if (!isOngoing()) {
         *this = { .slowMs = slow.slowMs, .usualMs = slow.usualMs };
         fromMs = firstSlowHoldMs(*this, log, place);

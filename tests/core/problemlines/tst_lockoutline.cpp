@@ -298,11 +298,14 @@ void LockOutlineTest::aBlockedGroupIsNotAlsoQuiet()
         watch.account.take(acquired);
         watch.pass();
     }
-    const SharedLock lock = watch.hold("lock:seatmap");
     for (int second = 0; second < 20; ++second)
         watch.pass();
     const ProblemTally tally { .state = ProblemTally::State::Incomplete };
     QVERIFY(watch.answers(tally).constFirst().note.sentence.startsWith(u"lock:seatmap has not been acquired since "));
+
+    const SharedLock lock = watch.hold("lock:seatmap");
+    watch.pass();
+    QVERIFY(watch.answers(tally).constFirst().rank != AnswerRank::Quiet);
 
     watch.addProblem(lock);
     QVERIFY(watch.pass().constFirst().isProblem());

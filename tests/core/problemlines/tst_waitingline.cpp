@@ -303,6 +303,9 @@ private Q_SLOTS:
     void aRunningTraceDoesNotOutlastTheTrouble_data();
     void aRunningTraceDoesNotOutlastTheTrouble();
     void aPastCauseHasTheTimeOfItsHolds();
+    void aCauseLeavesSoonAfterAVeryLongHold();
+    void theNoteFollowsTheLengthOfSlowHolds();
+    void aHeldLockIsNotQuiet();
     void aStoppedWorkerIsListedOnce();
     void aStoppedTraceIsDated();
     void theGoodAnswerHasNoCounter();
@@ -877,6 +880,58 @@ void WaitingLineTest::aPastCauseHasTheTimeOfItsHolds()
         const QString sentence = stage.entries().constLast().note.sentence;
         QVERIFY2(sentence.contains(LineStage::clockText(cause.appliedMs())), qPrintable(sentence));
     }
+}
+
+void WaitingLineTest::aCauseLeavesSoonAfterAVeryLongHold()
+{
+    LineStage stage(healthyLineWorkers());
+    stage.run(60);
+    stage.workers[0].holdMs = 25'000;
+    stage.run(30);
+    stage.trace(70);
+    for (int second = 0; second < 200; ++second) {
+        stage.run(1);
+        QVERIFY2(stage.causes.all().value(0).state == TracedCause::State::Live, qPrintable(stage.line().sentence));
+    }
+
+    // The fix comes just after a slow hold has begun.
+    while (stage.shop.trends.groups().front().unchangedMs != 1000)
+        stage.run(1);
+    stage.workers[0].holdMs = 40;
+    stage.run(60);
+    QVERIFY2(stage.line().isAllClear, qPrintable(stage.line().sentence));
+}
+
+void WaitingLineTest::theNoteFollowsTheLengthOfSlowHolds()
+{
+    LineStage stage = periodicLineStage(59);
+    for (const qint64 holdMs : { 6000, 25'000, 7000 }) {
+        stage.workers[0].holdMs = holdMs;
+        stage.run(100);
+        const qint64 slowMs = stage.shop.trends.groups().front().slow.slowMs;
+        QCOMPARE_LE(qAbs(slowMs - holdMs), holdMs / 4);
+
+        stage.texts.clear();
+        stage.run(300);
+        QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Slow holds", qPrintable(stage.texts.join(u'\n')));
+    }
+}
+
+void WaitingLineTest::aHeldLockIsNotQuiet()
+{
+    LineStage stage({ { 40, 400 } }, false);
+    stage.run(60);
+    stage.workers[0].holdMs = 50'000;
+    stage.run(2);
+    stage.workers[0].pauseMs = 600'000;
+    for (int second = 0; second < 40; ++second) {
+        stage.run(1);
+        QCOMPARE(stage.shop.trends.groups().front().quietSinceMs, 0);
+        QCOMPARE(stage.shop.trends.quietSinceMs(), 0);
+    }
+
+    stage.run(30);
+    QVERIFY(stage.shop.trends.groups().front().quietSinceMs != 0 && stage.shop.trends.quietSinceMs() != 0);
 }
 
 void WaitingLineTest::aStoppedWorkerIsListedOnce()
