@@ -78,7 +78,7 @@ public:
     /// Writes an array of values, with the types of field().
     template <class Name, class Items> void array(const Name& fieldName, const Items& items)
     {
-        array(fieldName, items, [this](const auto& item) { typed(item); });
+        array(fieldName, items, [&](const auto& item) { typed(item); });
     }
     /// Writes an array. `write(item)` or `write(writer, item)` writes the elements for one item.
     template <class Name, class Items, class Write> void array(const Name& fieldName, const Items& items, Write write)
