@@ -190,7 +190,8 @@ void LockTrends::sample(const TrendReading& reading)
         next.rhythm = group.rhythm;
         next.role = continuedRoleOf(group, next, wasCounting);
 
-        addSeconds(next.rhythm, now.sums.acquisitions);
+        if (now.sums.acquisitions > 0 || !next.isOnlyLockHeld())
+            addSeconds(next.rhythm, now.sums.acquisitions);
         next.quietSinceMs = m_isCounting && !next.isOnlyLockHeld() ? next.rhythm.quietSinceMs() : 0;
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
         next.waiting = continuedWaiting(group, now, elapsed);
@@ -320,11 +321,19 @@ std::optional<double> LockTrends::currentRate() const
 qint64 LockTrends::quietSinceMs() const
 {
     const qint64 sinceMs = m_isCounting ? m_rhythm.quietSinceMs() : 0;
-    const bool isNoGroupQuiet = quietGroupCount() == 0;
-    const auto explainsPause = [&](const GroupTrend& group) {
-        const bool isHeldUp = group.isOnlyLockHeld() && group.rhythm.quietSinceMs() != 0;
-        return (isHeldUp && isNoGroupQuiet) || group.slow.explains(m_endMs - sinceMs);
+    if (sinceMs == 0)
+        return 0;
+
+    const qint64 pauseMs = m_endMs - sinceMs;
+    const auto hasFilledPause = [&](const GroupTrend& group) {
+        const bool changesHands = group.role == LockRole::Mutex && !group.hasOtherKeys && group.acquisitions > 1;
+        const qint64 endedMs = log(ActivityPeriod::TwoMinutes).latest(group.place, pauseMs).sums.lengths.longestMs();
+        return changesHands && (group.isOnlyLockHeld() || 2 * endedMs > pauseMs);
     };
+    if (quietGroupCount() == 0 && std::ranges::any_of(m_groups, hasFilledPause))
+        return 0;
+
+    const auto explainsPause = [pauseMs](const GroupTrend& group) { return group.slow.explains(pauseMs); };
     return std::ranges::any_of(m_groups, explainsPause) ? 0 : sinceMs;
 }
 

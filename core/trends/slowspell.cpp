@@ -105,14 +105,15 @@ qint64 firstSlowHoldMs(const SlowSpell& spell, const ActivityLog& log, const Loc
 
 bool differsTwofold(qint64 oneMs, qint64 otherMs) { return std::max(oneMs, otherMs) > 2 * std::min(oneMs, otherMs); }
 
-/// The spell's figure, unless each of its latest slow holds differs from that twofold.
+/// The spell's figure, unless each of its latest slow holds is clearly longer, or each is clearly shorter.
 qint64 latestSlowMsOf(const SlowSpell& spell, const ActivityLog& log, const LockPlace& place)
 {
-    const qint64 spanMs = std::max(liveHoldsMs, 2 * log.latest(place, liveHoldsMs).sums.lengths.longestMs());
+    const qint64 spanMs = std::max(liveHoldsMs, 4 * log.latest(place, liveHoldsMs).sums.lengths.longestMs());
     const HoldLengths slow = log.latest(place, spanMs).sums.lengths.atLeast(leastSlowMsOf(spell.usualMs, spell.slowMs));
 
-    const bool haveChanged = slow.below(2 * spell.slowMs).count() == 0 || slow.atLeast(spell.slowMs / 2).count() == 0;
-    return slow.count() >= 2 && haveChanged ? slow.medianMs() : spell.slowMs;
+    const bool areLonger = slow.below(spell.slowMs * 5 / 4).count() == 0;
+    const bool areShorter = slow.atLeast(spell.slowMs * 4 / 5).count() == 0;
+    return slow.count() >= 2 && (areLonger || areShorter) ? slow.medianMs() : spell.slowMs;
 }
 
 /// No hold is long until a usual one is known.
@@ -197,14 +198,15 @@ void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const Lon
         const bool doesRunLast = (isRunTimed || run.untimedMs > 0) && 3 * busy >= 1;
         if (isOngoing() && !doesRunLast && !doesSlowSpellLast(*this, live.lengths, busy))
             endedMs = log.endMs();
-        else if (isOngoing() && isRunTimed)
-            slowMs = latestSlowMsOf(*this, log, place);
     } else if (!isOngoing()) {
         *this = { .slowMs = slow.slowMs, .usualMs = slow.usualMs };
         fromMs = firstSlowHoldMs(*this, log, place);
     } else if (isLowerBound || differsTwofold(slow.slowMs, slowMs)) {
         *this = { fromMs, 0, slow.slowMs, slow.usualMs };
     }
+
+    if (isOngoing() && !isLowerBound)
+        slowMs = latestSlowMsOf(*this, log, place);
 }
 
 } // namespace lockscope

@@ -304,6 +304,7 @@ private Q_SLOTS:
     void aRunningTraceDoesNotOutlastTheTrouble();
     void aPastCauseHasTheTimeOfItsHolds();
     void aCauseLeavesSoonAfterAVeryLongHold();
+    void theNoteFollowsTheLengthOfSlowHolds_data();
     void theNoteFollowsTheLengthOfSlowHolds();
     void aHeldLockIsNotQuiet();
     void aStoppedWorkerIsListedOnce();
@@ -902,12 +903,21 @@ void WaitingLineTest::aCauseLeavesSoonAfterAVeryLongHold()
     QVERIFY2(stage.line().isAllClear, qPrintable(stage.line().sentence));
 }
 
+void WaitingLineTest::theNoteFollowsTheLengthOfSlowHolds_data()
+{
+    QTest::addColumn<bool>("hasBriefHolders");
+    QTest::newRow("one periodic task") << false;
+    QTest::newRow("among brief holders") << true;
+}
+
 void WaitingLineTest::theNoteFollowsTheLengthOfSlowHolds()
 {
-    LineStage stage = periodicLineStage(59);
-    for (const qint64 holdMs : { 6000, 25'000, 7000 }) {
+    QFETCH(const bool, hasBriefHolders);
+    LineStage stage = hasBriefHolders ? LineStage(healthyLineWorkers()) : periodicLineStage(0);
+    stage.run(59);
+    for (const qint64 holdMs : { 6000, 25'000, 15'000, 7000 }) {
         stage.workers[0].holdMs = holdMs;
-        stage.run(100);
+        stage.run(130);
         const qint64 slowMs = stage.shop.trends.groups().front().slow.slowMs;
         QCOMPARE_LE(qAbs(slowMs - holdMs), holdMs / 4);
 
@@ -924,8 +934,11 @@ void WaitingLineTest::aHeldLockIsNotQuiet()
     stage.workers[0].holdMs = 50'000;
     stage.run(2);
     stage.workers[0].pauseMs = 600'000;
-    for (int second = 0; second < 40; ++second) {
+
+    // After the release, the next holder gets some seconds to arrive.
+    for (int freeSeconds = 0; freeSeconds < 5;) {
         stage.run(1);
+        freeSeconds += stage.shop.trends.groups().front().isOnlyLockHeld() ? 0 : 1;
         QCOMPARE(stage.shop.trends.groups().front().quietSinceMs, 0);
         QCOMPARE(stage.shop.trends.quietSinceMs(), 0);
     }
