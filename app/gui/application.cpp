@@ -196,18 +196,25 @@ int runEventLoop(const ShellWindow& shell)
     return status;
 }
 
+/// QApplication aborts without a display, which the help and the version do not need.
+std::unique_ptr<QCoreApplication> createApplication(int& argc, char** argv)
+{
+    const bool onlyPrints = argc == 2 && QByteArrayList { "-h", "--help", "-v", "--version" }.contains(argv[1]);
+    if (onlyPrints)
+        return std::make_unique<QCoreApplication>(argc, argv);
+    return std::make_unique<QApplication>(argc, argv);
+}
+
 } // namespace
 
 int runGui(int argc, char** argv)
 {
     keepHeapSmall();
-    QApplication application(argc, argv);
+    const std::unique_ptr<QCoreApplication> application = createApplication(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("lockscope"));
     QCoreApplication::setApplicationVersion(productVersion());
     Settings settings = Settings::standard();
-    installTranslations(application, preferredLocale(settings));
-    QGuiApplication::setApplicationDisplayName(QStringLiteral("Lockscope"));
-    QGuiApplication::setDesktopFileName(QStringLiteral("org.lockscope.Lockscope"));
+    installTranslations(*application, preferredLocale(settings));
     Result<GuiOptions> options
         = parseGuiOptions(QCoreApplication::arguments(), qgetenv("LOCKSCOPE_URI"), passwordInEnvironment());
     maskUriPasswords(argc, argv);
@@ -217,6 +224,8 @@ int runGui(int argc, char** argv)
         QTextStream(stdout) << options->message;
         return 0;
     }
+    QGuiApplication::setApplicationDisplayName(QStringLiteral("Lockscope"));
+    QGuiApplication::setDesktopFileName(QStringLiteral("org.lockscope.Lockscope"));
     const bool picture = !options->screenshotFile.isEmpty();
     // A picture must not depend on what this user's window looked like last.
     if (picture)
@@ -247,12 +256,12 @@ int runGui(int argc, char** argv)
     SignalWatcher signalWatcher;
     signalWatcher.catchStops();
     QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &shell, [&shell] { suspendProcess(shell); });
-    QObject::connect(&signalWatcher, &SignalWatcher::terminationRequested, &application, [&](int signal) {
+    QObject::connect(&signalWatcher, &SignalWatcher::terminationRequested, qApp, [&](int signal) {
         if (std::exchange(endedBy, signal) != 0)
             return QCoreApplication::exit(); // somebody is in a hurry
         shell.end();
         // No server, and no secret service, may keep us longer.
-        QTimer::singleShot(signalPatience, &application, [] { QCoreApplication::exit(); });
+        QTimer::singleShot(signalPatience, qApp, [] { QCoreApplication::exit(); });
     });
     if (picture)
         shell.resize(screenshotSize);

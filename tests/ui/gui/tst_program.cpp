@@ -18,6 +18,8 @@ private Q_SLOTS:
     void refusesWithAWord_data();
     void refusesWithAWord();
     void tellsItsVersion();
+    void printsWithoutDisplay_data();
+    void printsWithoutDisplay();
     void picturesTheSandbox();
     void takesTheUriFromTheEnvironment();
     void opensTheServerThatIsNamed();
@@ -100,6 +102,25 @@ void ProgramTest::tellsItsVersion()
     const Outcome outcome = run({ QStringLiteral("--version") });
     QCOMPARE(outcome.status, 0);
     QCOMPARE(outcome.output, QByteArray("lockscope " + lockscope::productVersion().toLatin1() + '\n'));
+}
+
+void ProgramTest::printsWithoutDisplay_data()
+{
+    QTest::addColumn<QString>("option");
+    for (const char* option : { "-h", "--help", "-v", "--version" })
+        QTest::newRow(option) << QString::fromLatin1(option);
+}
+
+void ProgramTest::printsWithoutDisplay()
+{
+    QFETCH(QString, option);
+    const Outcome withDisplay = run({ option });
+    const Outcome without = run({ option },
+        { { QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("xcb") }, { QStringLiteral("DISPLAY"), {} } });
+
+    QVERIFY2(without.status == 0, without.errors.constData());
+    QVERIFY(without.output.contains("lockscope"));
+    QCOMPARE(without.output, withDisplay.output);
 }
 
 void ProgramTest::picturesTheSandbox()
