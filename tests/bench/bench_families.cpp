@@ -17,10 +17,9 @@ namespace {
 
 constexpr int samples = 100'000;
 constexpr int rounds = 5;
-constexpr int randomGoalNs = 3900;
-// Half of the families have to look at a UUID.
-constexpr int sessionGoalNs = 6500;
-constexpr int lockGoalNs = 6500;
+constexpr int randomGoalNs = 3400;
+constexpr int sessionGoalNs = 3000;
+constexpr int lockGoalNs = 2600;
 
 QByteArray randomText(QRandomGenerator& random, int size)
 {

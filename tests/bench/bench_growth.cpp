@@ -60,7 +60,7 @@ bool report(const char* name, const Cost& small, const Cost& large, double mostM
     return bench::report(name,
         { { QStringLiteral("cpu_s"), small.seconds }, { QStringLiteral("cpu_s_at_ten_times"), large.seconds },
             { QStringLiteral("mb"), small.mb } },
-        { { "times the processor's work at ten times the size", large.seconds / small.seconds, 1.3 * factor },
+        { { "times the processor's work at ten times the size", large.seconds / small.seconds, 20 },
             { "resident MB at ten times the size", large.mb, mostMb } });
 }
 

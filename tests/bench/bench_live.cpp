@@ -229,7 +229,7 @@ bool Live::load()
 
     const QJsonObject values { { QStringLiteral("locks"), qint64(m_locks) }, { QStringLiteral("complete_s"), seconds },
         { QStringLiteral("bytes_per_lock"), std::round((m_initialMb - before) * 1e6 / m_locks) } };
-    const double mostMb = m_locks > usualLocks ? 545 : 180;
+    const double mostMb = m_locks > usualLocks ? 545 : 140;
     return bench::report("engine and window", values, { { "resident MB", m_initialMb, mostMb } });
 }
 
@@ -420,7 +420,7 @@ bool commandLineMemory()
         },
         40'000);
     return bench::report("watch --json with 100 000 locks", { { QStringLiteral("locks"), qint64(locks) } },
-        { { "resident MB", program.exitCode() == 0 && most > 0 ? most : bench::notMeasured, 96 } });
+        { { "resident MB", program.exitCode() == 0 && most > 0 ? most : bench::notMeasured, 89 } });
 }
 
 bool inWindow(quint32 locks, int seconds, int changesPerSecond)

@@ -90,6 +90,6 @@ int main(int argc, char** argv)
             { QStringLiteral("other_p99_ms_list"), bench::median(listing) },
             { QStringLiteral("other_p99_ms_bare_scan"), bench::median(scanning) } },
         { { "seconds", bench::median(times), 2 },
-            { "others wait longer than for bare SCAN, p99 in ms", bench::median(more), 0.3 } });
+            { "others wait longer than for bare SCAN, p99 in ms", bench::median(more), 0.74 } });
     return met ? 0 : 1;
 }

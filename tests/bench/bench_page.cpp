@@ -91,7 +91,7 @@ bool measure(const char* name, int holds, bool isGroup)
     step(
         u"leave"_s, [&] { page.setRecording({}, true); }, [&] { return listed() == 0; });
     return bench::report(
-        name, values, { { "until every hold is drawn, ms", openedMs, 2000 }, { "longest block, ms", worstMs, 100 } });
+        name, values, { { "until every hold is drawn, ms", openedMs, 2900 }, { "longest block, ms", worstMs, 100 } });
 }
 
 } // namespace

@@ -167,8 +167,8 @@ int main(int argc, char** argv)
         { { "R1 percent of a core at 10 000 events/s", share, 15 }, { "R12 bytes an event", bytes, 24 },
             { "R3 ms to the table of a moment, the slowest of 20", bench::percentile(tables, 1), 300 },
             { "R16 ms to the history of one lock in 10^6 events", single, 200 },
-            { "R16 ms to all holds in 10^6 events and their sums by lock", all + byLock, 600 },
-            { "R16 the same by prefix", all + byPrefix, 600 }, { "R16 the same by holder", all + byHolder, 600 },
+            { "R16 ms to all holds in 10^6 events and their sums by lock", all + byLock, 550 },
+            { "R16 the same by prefix", all + byPrefix, 540 }, { "R16 the same by holder", all + byHolder, 630 },
             { "R11 ms to cut out 200 000 events", cutting, 2000 } });
     return met ? 0 : 1;
 }

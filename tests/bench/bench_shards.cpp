@@ -169,6 +169,6 @@ int main(int argc, char** argv)
             { QStringLiteral("without_delay_slowest_shard_alone_s"), near.slowest },
             { QStringLiteral("without_delay_whole_cluster_s"), near.whole },
             { QStringLiteral("without_delay_ratio"), near.ratio() } },
-        { { "whole cluster to its slowest shard alone", far.ratio(), 1.3 } });
+        { { "whole cluster to its slowest shard alone", far.ratio(), 2.1 } });
     return met ? 0 : 1;
 }

@@ -148,7 +148,7 @@ void TableBench::apply()
         announced.push_back(elapsedMs(timer));
         QCoreApplication::processEvents();
     }
-    report("G4 table, 2 000 changes, half structural", order, 7.5);
+    report("G4 table, 2 000 changes, half structural", order, 7);
     report("table, 2 000 changes with model and view", announced, 0);
 }
 

@@ -88,11 +88,11 @@ int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     const qint64 lines = QCoreApplication::arguments().value(1, QStringLiteral("3000000")).toLongLong();
-    bool isMet = measure("trace: 90% cache commands", addCacheTraffic, lines, 500'000);
-    isMet = measure("trace: lock commands only, 1,000 keys", addLockCycle<1000>, lines, 250'000) && isMet;
-    isMet = measure("trace: lock commands only, a new key for every hold", addLockCycle<1'000'000'000>, lines, 160'000)
+    bool isMet = measure("trace: 90% cache commands", addCacheTraffic, lines, 680'000);
+    isMet = measure("trace: lock commands only, 1,000 keys", addLockCycle<1000>, lines, 200'000) && isMet;
+    isMet = measure("trace: lock commands only, a new key for every hold", addLockCycle<1'000'000'000>, lines, 120'000)
         && isMet;
-    // The safety check refuses a server that is faster than this.
-    isMet = measure("trace: a new lock and connection on every line", addEndlessLock, lines, 100'000) && isMet;
+    // The safety check admits a faster server. A trace of such traffic falls behind, and then stops.
+    isMet = measure("trace: a new lock and connection on every line", addEndlessLock, lines, 24'000) && isMet;
     return isMet ? 0 : 1;
 }

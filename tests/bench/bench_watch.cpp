@@ -75,7 +75,7 @@ bool benchApply(quint32 locks, quint32 steps)
     const double perSecond = steps / (double(std::clock() - cpuBefore) / CLOCKS_PER_SEC);
     return bench::report("G2 events applied to a million locks",
         { { QStringLiteral("locks"), qint64(locks) }, { QStringLiteral("bytes_per_lock"), qRound64(perLock) } },
-        { { "events a CPU second", std::round(perSecond), 89'000, bench::Goal::Kind::AtLeast } });
+        { { "events a CPU second", std::round(perSecond), 110'000, bench::Goal::Kind::AtLeast } });
 }
 
 /// Remembers when each token was sent, across the writer's thread and the consumer's.
