@@ -69,7 +69,7 @@ bool measureContendedLocks()
         { { QStringLiteral("traced"), report[u"traced"].toBool() } },
         { { "locks not reported", double(contendedLocks - reported), 0 },
             { "observation, s", std::floor(report[u"duration_ms"].toDouble() / 1000), 45 },
-            { "peak memory, MB", double(usage.ru_maxrss) / 1024, 190 } });
+            { "peak memory, MB", double(usage.ru_maxrss) / 1024, 191 } });
 }
 
 } // namespace

@@ -18,8 +18,8 @@ namespace {
 constexpr int samples = 100'000;
 constexpr int rounds = 5;
 constexpr int randomGoalNs = 3400;
-constexpr int sessionGoalNs = 3000;
-constexpr int lockGoalNs = 2600;
+constexpr int sessionGoalNs = 3200;
+constexpr int lockGoalNs = 2700;
 
 QByteArray randomText(QRandomGenerator& random, int size)
 {

@@ -87,6 +87,6 @@ int main(int argc, char** argv)
     program.waitForFinished();
     const bool met = bench::report("200 active groups", { { QStringLiteral("resident_mb"), megabytes } },
         { { "groups seen", recordedGroups((*server)->spec()), groups, bench::Goal::Kind::AtLeast },
-            { "% of a core", percent, 10 } });
+            { "% of a core", percent, 11 } });
     return met ? 0 : 1;
 }

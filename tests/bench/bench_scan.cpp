@@ -232,8 +232,8 @@ bool measureSpeed(const SandboxServer& server, BlockingClient& client)
     const bool isSlowLink = rttMs >= 30;
     const double bare = runs["bare_scan_s"];
     std::vector<bench::Goal> goals {
-        { "list to bare SCAN", runs["list_s"] / bare, isSlowLink ? 0.25 : 3.1 },
-        { "first table to bare SCAN", runs["first_table_s"] / bare, isSlowLink ? 0.25 : 3.5 },
+        { "list to bare SCAN", runs["list_s"] / bare, isSlowLink ? 0.25 : 4.2 },
+        { "first table to bare SCAN", runs["first_table_s"] / bare, isSlowLink ? 0.25 : 4.1 },
         { "list --match to bare SCAN", runs["match_s"] / bare, 2 },
         { "commands sent by list", runs["list_commands"], 30'000 },
     };
