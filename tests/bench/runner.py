@@ -33,7 +33,7 @@ class Command:
 
 
 VARIANTS = {
-    "live-million": Command("live", arguments=("1000000", "20", "40000")),
+    "live-million": Command("live", arguments=("1000000", "20", "80000")),
     "scan-link": Command(
         "scan",
         settings={"LOCKSCOPE_BENCH_RTT_MS": "30", "LOCKSCOPE_BENCH_ROUNDS": "1", "LOCKSCOPE_BENCH_PARTS": "speed"}),
