@@ -234,21 +234,31 @@ void TestStructureLocks::unnamedStructuresAreReadOnceTheyExpire()
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
     fixture.run({ "CONFIG", "RESETSTAT" });
-    const auto often = [&](const QList<QByteArray>& command) {
-        for (int i = 0; i < 200; ++i) {
+
+    // A change during a read of its key causes another read, so each change waits for the reads of the previous one.
+    constexpr int changes = 40;
+    const auto repeat = [&](const QList<QByteArray>& command) {
+        for (int i = 0; i < changes; ++i) {
             fixture.run(command);
-            QTest::qWait(1);
+            if (!fixture.settle())
+                return false;
         }
+        return true;
     };
-    // A pass reads it, too, but passes are rare.
-    often({ "HINCRBY", "cart:1", "item", "1" });
-    const int byChanges = callsOf(fixture, "type");
-    QVERIFY2(byChanges < 50, QByteArray::number(byChanges).constData());
-    often({ "PEXPIRE", "cart:1", "60000" });
-    QVERIFY(callsOf(fixture, "type") > byChanges + 50);
+
+    QVERIFY(repeat({ "HINCRBY", "cart:1", "item", "1" }));
+    const int reads = callsOf(fixture, "type");
+    // A scan can read the key too, and a change can interrupt that read.
+    const int byChanges = reads - 2 * callsOf(fixture, "scan");
+    QVERIFY2(byChanges < changes / 4, QByteArray::number(byChanges).constData());
+
+    QVERIFY(repeat({ "PEXPIRE", "cart:1", "60000" }));
+    QVERIFY(callsOf(fixture, "type") >= reads + changes);
     QVERIFY(!fixture.lock("cart:1"));
+
     fixture.run({ "HSET", "orders:lock", "a", "1" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("orders:lock"), 1000);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("orders:lock"));
 }
 
 void TestStructureLocks::memoryUsageForbidden()
