@@ -153,19 +153,21 @@ void BusyCacheTest::ordinaryLocksAreReadAheadOfTheFlood()
 void BusyCacheTest::aLongQueueWaitsForAFullBatch()
 {
     ReadRig rig(ListenMode::Tracking);
+    // With a budget for two batches, the size of the second would depend on how the replies to the first arrive.
+    LoadBudget& budget = rig.verifier.budget();
+    budget.charge(budget.available());
     rig.flood(1000);
-    QTRY_COMPARE_WITH_TIMEOUT(rig.verifier.queue().backlog(), 900U, patience);
 
     // The urgent read shows that the queue has had its turn.
     rig.clock.advance(20ms);
     rig.server.run({ "SET", "lock:a", token, "EX", "3600" });
     rig.verifier.verifyKeys({ "lock:a" });
     QTRY_VERIFY_WITH_TIMEOUT(rig.tracker.knows("lock:a"), patience);
-    QCOMPARE(rig.calls("getrange"), 101);
+    QCOMPARE(rig.calls("getrange"), 1);
 
     rig.clock.advance(20ms);
-    QTRY_COMPARE_WITH_TIMEOUT(rig.verifier.queue().backlog(), 850U, patience);
-    QCOMPARE(rig.calls("getrange"), 151);
+    QTRY_COMPARE_WITH_TIMEOUT(rig.verifier.queue().backlog(), 950U, patience);
+    QCOMPARE(rig.calls("getrange"), 51);
 }
 
 void BusyCacheTest::knownLocksAreVerifiedDuringAFlood()
