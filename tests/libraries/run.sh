@@ -78,7 +78,7 @@ install_python() {
     local pins=(./*.txt)
     if [[ $newest == yes ]]; then sed -E '/# kept/!s/==[^; ]+//' "${pins[0]}"; else cat "${pins[0]}"; fi >wanted
     python3 -m venv venv && venv/bin/pip install --disable-pip-version-check --no-compile --requirement wanted &&
-        venv/bin/pip freeze --requirement wanted | sed -n '/^## /q; s/==/ /p' >versions
+        venv/bin/pip freeze --requirement wanted | sed -n '/^## /,$d; s/==/ /p' >versions
 }
 
 # provide NAME FUNCTION SOURCE…: installs into the folder NAME, unless the same pins were installed from the same sources.
