@@ -58,6 +58,10 @@ template <typename Archive> void storedFields(Archive& field, TracedHolder& hold
     field("last_active_ms", holder.lastActiveMs);
     field("last_renewed_ms", holder.lastRenewedMs);
     field("connected", holder.isConnected);
+    field("closed_at", holder.closedAt);
+    field("closed_within_ms", holder.closedWithinMs);
+    field("may_have_timed_out", holder.mayHaveTimedOut);
+    field("outlived_connection", holder.hasOutlivedConnection);
 }
 
 template <typename Archive> void storedFields(Archive& field, DeadlockStep& step)
@@ -114,6 +118,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("token_scope", entry.scope);
     field("servers", entry.servers);
     field("refused", entry.refused);
+    field("earlier_holders", entry.earlierHolders);
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
     if (placed.first.first < 0)
@@ -139,6 +144,8 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("last_sign", hold.lastSign);
     field("last_sign_estimated", hold.isLastSignEstimated);
     field("renewed", hold.wasRenewed);
+    field("silent_after", hold.silentAfter);
+    field("common_stop_at", hold.commonStopAt);
     field("owner_seen_at", hold.ownerSeenAt);
     field("extended_by_others", hold.isExtendedByOthers);
     field("renewal_interval_ms", hold.renewalInterval);

@@ -7,6 +7,7 @@
 #include "assessment/holdage.h"
 #include "assessment/holderpods.h"
 #include "assessment/ledger/annotatedrecord.h"
+#include "assessment/ledger/earlierholders.h"
 #include "assessment/ledger/peercomparison.h"
 #include "assessment/ledger/revisedfindings.h"
 #include "assessment/ledger/secrettokenid.h"
@@ -47,6 +48,15 @@ HoldIdentity ledgerIdentityOf(const LockRecord& lock, const QList<ServerIdentity
         hold.scope = TokenScope::Shared;
     }
     return hold;
+}
+
+SharedLock withEarlierHosts(const SharedLock& lock, const QList<TracedClient>& holders)
+{
+    if (holders.isEmpty() || !lock->extras->owner.isEmpty())
+        return lock;
+    LockRecord record = *lock;
+    record.extras.set(&LockExtras::earlierHosts, earlierHostsText(holders));
+    return record;
 }
 
 EarlierLeaseEvidence earlierLeaseEvidenceOf(const LedgerEntry& entry)
@@ -90,6 +100,7 @@ void EvidenceLedger::setServers(const QList<ServerIdentity>& servers)
 void EvidenceLedger::stampServers(Tracked& entry) const
 {
     if (!isSameDeployment(entry.servers, m_servers)) {
+        entry.earlierHolders.clear();
         entry.mistakes.clear();
         entry.mistakesSeenAt = unknownTime;
     }
@@ -123,6 +134,10 @@ void EvidenceLedger::endHold(const LockPlace& place, SteadyTime endedAt)
         endedAt = isFollowed ? m_clock.now() : entry->hold.observedUntil;
 
     m_listed.remove(std::exchange(entry->id, {}));
+    for (const TracedHolder& holder : std::as_const(entry->hold.holders)) {
+        if (holder.certainty == TraceCertainty::Observed)
+            addEarlierHolders(entry->earlierHolders, { holder.client });
+    }
     entry->tokenIds.clear();
     entry->ofTrace.reset();
     entry->beforeTrace.reset();
@@ -185,7 +200,9 @@ void EvidenceLedger::add(TraceReport report)
         // A trace that ended before it could read the lock does not contradict an earlier one.
         else if (lock.state == TracedLock::State::Held && !lock.tokenIds.isEmpty())
             addHold(lock, report, end);
+        addEarlierHosts(lock);
     }
+    m_account.dropOverwrittenHolds(report);
     addMistakes(report, end.steady);
 
     // A trace that only confirms the labels extends their life in the file.
@@ -254,6 +271,22 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     dropRefusedHolders(traced.holders, entry->refused);
     entry->ofTrace = entry->hold.isPresumed() ? std::make_shared<const HoldEvidence>(std::move(traced)) : nullptr;
     touch(place, *entry);
+}
+
+void EvidenceLedger::addEarlierHosts(const TracedLock& lock)
+{
+    const LockPlace place(lock.database, lock.key);
+    const bool hasRoom = m_entries.size() < mostIdleEntries || m_entries.contains(place);
+    Tracked* entry = hasRoom && !lock.earlierHolders.isEmpty() ? entryFor(place) : nullptr;
+    if (!entry)
+        return;
+
+    // The stamp must not move another server's hold to this one.
+    if (!isSameDeployment(entry->servers, m_servers))
+        endHold(place);
+    stampServers(*entry);
+    if (addEarlierHolders(entry->earlierHolders, lock.earlierHolders))
+        touch(place, *entry);
 }
 
 void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
@@ -368,7 +401,7 @@ LedgerEntries EvidenceLedger::entries() const
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
             || !hold.blockedClients.isEmpty() || hold.comparedHolds > 0 || hold.ownerSeenAt != unknownTime
             || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime)
-            || (it->id.isValid() && it->published.first >= 0);
+            || !it->earlierHolders.isEmpty() || (it->id.isValid() && it->published.first >= 0);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }
@@ -481,8 +514,9 @@ SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& t
         = isOfThisKey && !tracked.mistakes.isEmpty() && now - tracked.mistakesSeenAt <= threshold::mistakeLifetime;
     const bool holdsData = isOfThisKey && tracked.hold.holdsData && hasDataValue(*lock);
     const SteadyTime ownerSeenAt = m_owners.seenAt(*lock);
+    const SharedLock named = isOfThisKey ? withEarlierHosts(lock, tracked.earlierHolders) : lock;
     if (!own && !hasMistakes && !holdsData && ownerSeenAt == unknownTime)
-        return lock;
+        return named;
     HoldEvidence evidence = own.value_or(HoldEvidence());
     evidence.holdsData = evidence.holdsData || holdsData;
     evidence.ownerSeenAt = std::max(evidence.ownerSeenAt, ownerSeenAt);
@@ -493,7 +527,7 @@ SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& t
         evidence.findings += tracked.mistakes;
     addGroupFacts(evidence, m_account.totalsOf(lock->database, lock->key));
     dropDepartedHolders(evidence, tracked.tokenIds, observed.tokenIds);
-    return annotatedRecord(*lock, std::move(evidence), now);
+    return annotatedRecord(*named, std::move(evidence), now);
 }
 
 /// Reading a key resets its idle time on some servers, so the age of an old lock without a TTL is kept too.
@@ -505,9 +539,11 @@ bool EvidenceLedger::isNotable(const LockRecord& record) const
     const auto hasWarning = [&record] {
         return (record.extras->rhythm || record.extras->doubts) && mayHaveProblem(record) && assess(record).isWarning();
     };
-    return isWaitedFor(record)
-        || ((isOldWithoutTtl || isSilentOutlier(record) || hasWarning()) && m_listed.size() < mostIdleEntries
-            && record.hasToken && !isPossible(record));
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    const bool hasStoppedWithOthers = rhythm && rhythm->overdue > 0 && m_stops.stopOf(record.id) != unknownTime;
+    return isWaitedFor(record) || hasStoppedWithOthers
+        || ((isOldWithoutTtl || (rhythm && rhythm->isSilent()) || isSilentOutlier(record) || hasWarning())
+            && m_listed.size() < mostIdleEntries && record.hasToken && !isPossible(record));
 }
 
 /// Keeps what the watch knows about a hold, because the next process would not know it.
@@ -557,6 +593,7 @@ void EvidenceLedger::observe(const LockRecord& record)
         entry->hold.quietSince = std::min(entry->hold.quietSince, watched.quietSince);
     entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
     addWatchedPolling(entry->hold, record);
+    noteSilence(*entry, record);
     entry->wasComparedByWatch = entry->wasComparedByWatch || isSilentOutlier(record);
     if (entry->wasComparedByWatch)
         keepPeerComparison(entry->hold, record);
@@ -566,15 +603,38 @@ void EvidenceLedger::observe(const LockRecord& record)
     }
 }
 
+void EvidenceLedger::noteSilence(Tracked& entry, const LockRecord& record)
+{
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    if (!rhythm || rhythm->overdue == 0)
+        return;
+
+    HoldEvidence& hold = entry.hold;
+    const std::pair before(hold.silentAfter, hold.commonStopAt);
+    hold.silentAfter = std::max(hold.silentAfter, rhythm->silentAfter);
+    hold.commonStopAt = std::max(hold.commonStopAt, m_stops.stopOf(record.id));
+    if (before != std::pair(hold.silentAfter, hold.commonStopAt)) {
+        entry.changedAt = m_clock.now();
+        ++m_changes;
+    }
+}
+
+void EvidenceLedger::decideCommonStops()
+{
+    for (const QList<LockPlace> places = m_stops.decide(m_clock.now()); const LockPlace& place : places)
+        m_news.insert(place);
+}
+
 SharedLock EvidenceLedger::publish(const SharedLock& lock)
 {
     observe(*lock);
     const LockPlace place(lock->database, lock->key);
     const auto entry = m_entries.find(place);
+    SharedLock result = entry == m_entries.end() ? lock : judged(lock);
+    m_stops.take(*result, m_clock.now());
     if (entry == m_entries.end())
-        return lock;
+        return result;
     m_news.remove(place);
-    SharedLock result = judged(lock);
     entry->published = publishedVerdict(*result);
     return result;
 }
@@ -637,14 +697,22 @@ void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
     m_endings.take(delta.events);
     if (!m_entries.isEmpty())
         noteEndings(delta);
+    if (delta.reset)
+        m_stops.clear();
+    for (const LockId id : delta.removed)
+        m_stops.remove(id);
+
     QHash<LockPlace, size_t> positions;
     for (size_t i = 0; i < delta.changed.size(); ++i) {
         SharedLock& lock = delta.changed[i];
-        if (!isNotable(*lock) && (m_entries.isEmpty() || !m_entries.contains({ lock->database, lock->key })))
+        if (!isNotable(*lock) && (m_entries.isEmpty() || !m_entries.contains({ lock->database, lock->key }))) {
+            m_stops.take(*lock, now.steady);
             continue;
+        }
         positions.insert({ lock->database, lock->key }, i);
         lock = publish(lock);
     }
+    decideCommonStops();
     if (delta.status.completeness.complete)
         checkStoredDeadlocks(find);
     // Publishing one lock can end a deadlock, which changes the others.
@@ -683,6 +751,7 @@ void EvidenceLedger::apply(LockSnapshot& snapshot, const Finder& find)
 
 bool EvidenceLedger::review(const Finder& find, qsizetype most)
 {
+    decideCommonStops();
     if (m_unreviewed.isEmpty())
         m_unreviewed = m_listed.keys();
 

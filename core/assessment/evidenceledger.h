@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/holdidentity.h"
+#include "assessment/ledger/commonstops.h"
 #include "assessment/ledger/processlabels.h"
 #include "assessment/ledger/watchedendings.h"
 #include "assessment/lockaccount.h"
@@ -32,6 +33,7 @@ struct LedgerEntry {
     SteadyTime mistakesSeenAt = unknownTime;
     SteadyTime changedAt = unknownTime; ///< the more recent entry wins when two processes have one for the same key
     QList<TracedClient> processes {}; ///< of ProcessLabels; only in one entry, whose database is -1
+    QList<TracedClient> earlierHolders {}; ///< one for each of a few hosts whose holds of this key have ended
 };
 using LedgerEntries = QHash<LockPlace, LedgerEntry>;
 
@@ -73,7 +75,7 @@ public:
 
     /// Whether apply() would add a record to an empty delta.
     [[nodiscard]] bool hasNews() const { return !m_news.isEmpty(); }
-    [[nodiscard]] bool needsReview() const { return !m_listed.isEmpty(); }
+    [[nodiscard]] bool needsReview() const { return !m_listed.isEmpty() || m_stops.isUndecided(); }
     /// The entries that are worth storing.
     [[nodiscard]] LedgerEntries entries() const;
     /// Grows whenever entries() changes.
@@ -92,6 +94,9 @@ private:
 
     void addHold(const TracedLock& lock, const TraceReport& report, const EvidenceMoment& end);
     void addMistakes(const TraceReport& report, SteadyTime end);
+    void addEarlierHosts(const TracedLock& lock);
+    void noteSilence(Tracked& entry, const LockRecord& record);
+    void decideCommonStops();
     void noteEndings(const LockDelta& delta);
     void observe(const LockRecord& record);
     void checkStoredDeadlocks(const Finder& find);
@@ -126,6 +131,7 @@ private:
     QList<ServerIdentity> m_servers;
     LockAccount m_account;
     OwnerActivity m_owners;
+    CommonStops m_stops;
     WatchedEndings m_endings;
     ProcessLabels m_labels;
     SteadyTime m_labelsChangedAt = unknownTime;

@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/deadlinereading.h"
 #include "assessment/holdage.h"
+#include "assessment/holderconnection.h"
 #include "assessment/holdidentity.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
@@ -92,13 +93,36 @@ std::optional<LeaseDefaults> mandatoryRenewalOf(const LockRecord& record)
     return applies ? habits.lease : std::nullopt;
 }
 
-bool haveRenewalsStopped(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+bool mayMissRenewals(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
     if (facts.wasRenewed && isHeartbeat(record))
         return false;
-    // The renewals were those of readers or permits that have left.
-    if (oldestHolderAge(record, now) + threshold::sameRead < std::min(facts.quietFor, record.surelyHeldFor(now)))
+    // The renewals may be those of readers or permits that have left.
+    return oldestHolderAge(record, now) + threshold::sameRead >= std::min(facts.quietFor, record.surelyHeldFor(now));
+}
+
+/// Whether the holder has given no sign since a renewal at that time, which may be unknown.
+bool isLastSignBy(const HoldFacts& facts, SteadyTime renewal)
+{
+    return renewal != unknownTime && facts.lastSign != unknownTime && !facts.isLastSignEstimated
+        && facts.lastSign <= renewal + threshold::slack;
+}
+
+/// Whether a holder that renewed regularly has missed the renewals of silenceOf().
+bool hasMissedRegularRenewals(const HoldFacts& facts, const LockRecord& record)
+{
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    if (!record.hasDeadline())
         return false;
+    if (rhythm && rhythm->isSilent() && isLastSignBy(facts, rhythm->lastBeat))
+        return true;
+    // Only a watch knows when the server stalled or refused writes, so its own count prevails.
+    const bool isCountedByWatch = rhythm && rhythm->intervalCount > 1;
+    return !isCountedByWatch && isLastSignBy(facts, evidenceIn(record).silentAfter);
+}
+
+bool isHalfOfLeaseUnrenewed(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
     if (facts.lastSign == unknownTime) {
         // The application may have chosen a shorter TTL, so a low TTL counts only after a period without renewals.
         const std::optional<LeaseDefaults> defaults = mandatoryRenewalOf(record);
@@ -119,23 +143,6 @@ bool haveRenewalsStopped(const HoldFacts& facts, const LockRecord& record, Stead
         > std::max(facts.renewalInterval * 3 / 2 + threshold::slack, currentLease(facts, record, now) / 2);
 }
 
-bool isHolderGone(const HoldFacts& facts, const LockRecord& record)
-{
-    const HoldEvidence& evidence = evidenceIn(record);
-    if (evidence.isHolderGone && facts.lastSign <= evidence.observedUntil)
-        return true;
-    const LockDoubts* doubts = record.extras->doubts.get();
-    return doubts && doubts->link == HolderLink::Gone && facts.lastSign <= doubts->goneSince;
-}
-
-/// A proxy or a sidecar gives all clients its own address, and closes connections regardless of their processes.
-bool sharesAddressWithWaiter(const HoldEvidence& evidence)
-{
-    const auto hostOf = [](const TracedClient& client) { return client.address.left(client.address.lastIndexOf(':')); };
-    const QByteArray holder = hostOf(evidence.holders.first().client);
-    return std::ranges::any_of(evidence.waiters, [&](const TracedClient& waiter) { return hostOf(waiter) == holder; });
-}
-
 /// How long a healthy holder with this lease can go without a renewal. A lease of 0 is unknown.
 Milliseconds renewalExpectedAfter(const LockRecord& record, Milliseconds lease)
 {
@@ -153,20 +160,15 @@ Milliseconds renewalExpectedAfter(const LockRecord& record, Milliseconds lease)
     return std::min(latest, expected);
 }
 
-Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
+/// For a holder that has missed no renewal that counts.
+Liveness livenessBySigns(const HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
-    if (isHolderGone(facts, record))
-        return Liveness::Gone;
-    if (facts.haveRenewalsStopped) {
-        // A closed connection alone may belong to a pool. It counts only if no other connection continues to renew.
-        const QList<TracedHolder>& holders = evidenceIn(record).holders;
-        const bool isClosed = holders.size() == 1 && holders.first().certainty == TraceCertainty::Observed
-            && !holders.first().isConnected.value_or(true) && !sharesAddressWithWaiter(evidenceIn(record));
-        return isClosed ? Liveness::Gone : Liveness::Silent;
-    }
     const Milliseconds lease = currentLease(facts, record, now);
     if (facts.lastSign != unknownTime) {
         const bool isRegular = facts.renewalInterval > 0ms;
+        // Without a rhythm, nothing else would ever show that the holder has stopped.
+        if (!isRegular && hasDisconnected(record, facts))
+            return Liveness::Unknown;
         // A later reading reveals a renewal only once the deadline has moved by the slack, so a sign must outlast that.
         const Milliseconds usual = isRegular
             ? std::max(facts.renewalInterval * 3 / 2, threshold::slack) + threshold::slack
@@ -182,6 +184,31 @@ Liveness livenessOf(const HoldFacts& facts, const LockRecord& record, SteadyTime
         = renewalExpectedAfter(record, estimated > facts.quietFor ? evidenceIn(record).lease : lease);
     const bool isOverdue = facts.quietFor >= threshold::shortestSilence && estimated >= expected;
     return facts.quietFor >= expected || isOverdue ? Liveness::Silent : Liveness::Unknown;
+}
+
+/// The one decision about a holder's state.
+void judgeHolder(HoldFacts& facts, const LockRecord& record, SteadyTime now)
+{
+    const bool mayMiss = mayMissRenewals(facts, record, now);
+    const bool hasUsedHalfOfLease = mayMiss && isHalfOfLeaseUnrenewed(facts, record, now);
+    const SteadyTime commonStopAt = evidenceIn(record).commonStopAt;
+    if (mayMiss && record.hasDeadline() && isLastSignBy(facts, commonStopAt))
+        facts.commonStopAt = commonStopAt;
+    const bool isSilent
+        = hasUsedHalfOfLease || facts.hasStoppedWithOthers() || (mayMiss && hasMissedRegularRenewals(facts, record));
+
+    // A closed connection alone may belong to a pool. It counts only if no other connection continues to renew.
+    const bool hasDied = (hasUsedHalfOfLease && hasDisconnectedByItself(record, facts))
+        || (isSilent && hasDisconnectedWithinPeriod(record, facts));
+    facts.haveRenewalsStopped = hasUsedHalfOfLease || facts.hasStoppedWithOthers() || hasDied;
+
+    const bool hasVanished = hasHolderVanished(record, facts);
+    facts.isStopEarly = facts.haveRenewalsStopped && !hasUsedHalfOfLease && !hasVanished;
+    if (hasDied || hasVanished)
+        facts.liveness = Liveness::Gone;
+    else
+        facts.liveness = isSilent ? Liveness::Silent : livenessBySigns(facts, record, now);
+    facts.haveRenewalsPaused = isSilent && !facts.haveRenewalsStopped && facts.liveness == Liveness::Silent;
 }
 
 /// Whether the waiters in the evidence still count.
@@ -330,19 +357,14 @@ bool mustBeRenewed(const LockRecord& record) { return mandatoryRenewalOf(record)
 
 bool isInSlowStep(const LockRecord& record, const HoldFacts& facts)
 {
-    if (!facts.haveRenewalsStopped || facts.liveness != Liveness::Silent || facts.isContended)
+    if (!facts.haveRenewalsStopped || facts.liveness != Liveness::Silent || facts.isContended
+        || facts.hasStoppedWithOthers())
         return false;
     // A watchdog and a leader renew whatever their work does.
     if (habitsOf(record.family).renewal == Renewal::Automatic || roleOf(record).role == LockRole::Leader
         || isLeaderName(record.key))
         return false;
-
-    const HoldEvidence& evidence = evidenceIn(record);
-    const LockDoubts* doubts = record.extras->doubts.get();
-    const bool isTraceCurrent
-        = evidence.isTraced() && evidence.reviewedAt - evidence.tracedUntil <= threshold::freshWaiters;
-    return (doubts && doubts->link == HolderLink::Connected)
-        || (isTraceCurrent && evidence.holders.size() == 1 && evidence.holders.first().isConnected.value_or(false));
+    return isHolderConnected(record);
 }
 
 bool isHeartbeat(const LockRecord& record)
@@ -362,10 +384,12 @@ bool isQueueOfFreeLock(const LockRecord& record)
         && FamilyRegistry::instance().family(record.family).nextHolderKey(record.key) != record.key;
 }
 
-bool isOwnerActive(const LockRecord& record, SteadyTime now)
+bool isOwnerActive(const LockRecord& record, const HoldFacts& facts, SteadyTime now)
 {
     const SteadyTime seenAt = evidenceIn(record).ownerSeenAt;
-    return seenAt != unknownTime && now - seenAt <= threshold::longestSignValidity;
+    const bool hasStoppedSince = facts.haveRenewalsStopped && facts.lastSign != unknownTime
+        && seenAt <= facts.lastSign + facts.renewalInterval + threshold::slack;
+    return seenAt != unknownTime && !hasStoppedSince && now - seenAt <= threshold::longestSignValidity;
 }
 
 HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
@@ -376,10 +400,9 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
     HoldFacts facts;
     findLastSign(facts, record, observedUntil);
     measureHold(facts, record, observedUntil);
-    facts.haveRenewalsStopped = haveRenewalsStopped(facts, record, observedUntil);
     facts.expectsNoRenewal = facts.lastSign == unknownTime && record.renewals == 0
         && (!record.hasDeadline() || certainHabitsOf(record).renewal == Renewal::Manual);
-    facts.liveness = livenessOf(facts, record, observedUntil);
+    judgeHolder(facts, record, observedUntil);
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
     facts.recentProofAge = recentProofAgeOf(record, now);

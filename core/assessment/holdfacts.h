@@ -23,7 +23,13 @@ struct HoldFacts {
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
     bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
     bool wasRenewed = false; ///< `lastSign` is a renewal
+    /// The holder is silent, and has used half of its lease, has disconnected, or has stopped together with others.
     bool haveRenewalsStopped = false;
+    /// The holder has missed several regular renewals, and nothing else shows that it has stopped.
+    bool haveRenewalsPaused = false;
+    bool isStopEarly = false; ///< the renewals have stopped, but more than half of the lease is left
+    /// When this lock stopped together with others, as equal for all of them; else `unknownTime`.
+    SteadyTime commonStopAt = unknownTime;
     bool expectsNoRenewal = false; ///< the lock has no TTL to renew, or its library does not renew locks by itself
     Milliseconds renewalInterval { 0 }; ///< 0: unknown
     /// Without a sign of the holder. A lower bound, unless `isLastSignEstimated` makes it an upper bound.
@@ -48,12 +54,13 @@ struct HoldFacts {
     bool isQueue = false; ///< see isQueueOfFreeLock()
 
     /// Whether the holder is alive, or renews regularly and is not known to have stopped. A renewal can also be late
-    /// because the observer lags.
+    /// because the observer lags. This spares a lock from advice to release it, and is not a state to display.
     [[nodiscard]] bool mayStillRenew() const
     {
-        return liveness == Liveness::Alive
+        return liveness == Liveness::Alive || haveRenewalsPaused
             || (liveness == Liveness::Unknown && lastSign != unknownTime && renewalInterval.count() > 0);
     }
+    [[nodiscard]] bool hasStoppedWithOthers() const { return commonStopAt != unknownTime; }
     /// Whether every client that a trace saw tried once and gave up.
     [[nodiscard]] bool isOnlyRefused() const { return isContended && waiting == 0; }
 };
@@ -74,8 +81,9 @@ struct HoldFacts {
 [[nodiscard]] bool isHeartbeat(const LockRecord& record);
 /// Whether the key is only the waiter queue of a lock that nobody holds. Its token is that of the first waiter.
 [[nodiscard]] bool isQueueOfFreeLock(const LockRecord& record);
-/// Whether the holder's process has acquired another lock so recently that it is probably still running.
-[[nodiscard]] bool isOwnerActive(const LockRecord& record, SteadyTime now);
+/// Whether the holder's process has acquired another lock so recently that it is probably still running. An
+/// acquisition from before the renewals stopped does not count.
+[[nodiscard]] bool isOwnerActive(const LockRecord& record, const HoldFacts& facts, SteadyTime now);
 
 /// The role of the lock's group: declared, known from the library, or else observed.
 [[nodiscard]] KnownRole roleOf(const LockRecord& record);

@@ -56,10 +56,14 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint
         ++totals.unknownEndings;
     } else if (ending != HoldEnd::Released && ending != HoldEnd::HandedOver) {
         ++totals.removed;
-    } else if (isOverwrittenHold(event)) {
+    } else if (isOverwrittenHold(event) || event.replacedInPlace) {
         ++totals.overwritten;
     } else {
         noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold, watchedMs);
+        if (ending == HoldEnd::Released && !event.inGap) {
+            totals.longestDeletedMs = std::max(totals.longestDeletedMs, event.hold.heldMs);
+            totals.lastReleasedMs = event.atMs;
+        }
     }
 }
 
@@ -299,6 +303,16 @@ void LockAccount::take(const LockEvent& event)
         noteLapse(totals.lapses, event);
     if (const auto streak = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs)))
         noteShortLease(totals.shortLease, *streak, event);
+}
+
+void LockAccount::dropOverwrittenHolds(const TraceReport& trace)
+{
+    for (const TracedGroup& traced : trace.groups) {
+        if (traced.overwritten == 0 || traced.releases > 0)
+            continue;
+        if (const auto totals = m_groups.find({ traced.database, traced.pattern }); totals != m_groups.end())
+            totals->longestReleasedMs = totals->longestDeletedMs;
+    }
 }
 
 void LockAccount::noteLeader(const LockEvent& event)

@@ -94,6 +94,8 @@ public:
         qint64 removed = 0;
         qint64 unknownEndings = 0;
         qint64 longestReleasedMs = 0; ///< also of holds whose acquisition was not seen
+        qint64 longestDeletedMs = 0; ///< of the released holds, without those that were only seen to change hands
+        qint64 lastReleasedMs = 0; ///< wall clock; of those too
         qint64 longestWatchedMs = 0; ///< of the released holds, without any time before the watch began or resumed
         qint64 longestExpiredLeaseMs = 0;
         qint64 longestMeasuredMs = -1;
@@ -112,6 +114,9 @@ public:
 
     /// Every event, in order.
     void take(const LockEvent& event);
+    /// Without notifications, a watch takes any handover for a release. Where the trace saw holds being overwritten and
+    /// none being released, the handovers so far no longer count as usual holds.
+    void dropOverwrittenHolds(const TraceReport& trace);
     /// The watch has missed events, which may be those of any group.
     void noteMissedEvents() { m_hasMissedEvents = true; }
     /// The totals of the group of this key; null if it has had no event. Valid until the next call of take().

@@ -130,6 +130,10 @@ bool needsMoreObservation(const TraceReport& report, Milliseconds limit)
         if (lock.acquisitions > 0 && Milliseconds(lock.waitMaxMs) < threshold::longWait
             && 2 * Milliseconds(lock.waitMaxMs) >= threshold::longWait && time.elapsed < slowWaiterTime)
             return true;
+        // The next hold of a lock that had to be taken over may be stuck too.
+        if (lock.overwritten > 0 && lock.releases == 0 && lock.failedAttempts > 0
+            && Milliseconds(lock.observedMs) < slowWaiterTime)
+            return true;
         // A second renewal shows that the client still relies on a lock that is gone.
         if (lock.refusedRenewals > 0 && time.elapsed < slowWaiterTime)
             return true;

@@ -95,7 +95,9 @@ bool isWorseLock(const AssessedLock& one, const AssessedLock& other)
 {
     const auto rank = [](const AssessedLock& lock) {
         const bool isNamed = lock.record().extras->evidence && !lock.record().extras->evidence->holders.isEmpty();
-        return std::tuple(isNamed && lock.verdict.liveness == Liveness::Alive, lock.verdict.waiters,
+        // If only some locks of a stopped holder prove that it is gone, the advice follows the others.
+        return std::tuple(lock.verdict.rule == Rule::RenewalsStopped,
+            isNamed && lock.verdict.liveness == Liveness::Alive, lock.verdict.waiters,
             std::chrono::floor<std::chrono::minutes>(lock.verdict.heldFor));
     };
     return rank(one) != rank(other) ? rank(one) > rank(other) : one.record().key < other.record().key;
@@ -173,6 +175,7 @@ void addHoldProblem(std::vector<Problem>& problems, const std::vector<AssessedLo
     Problem& problem = problems.emplace_back(
         Problem::of(members.front().verdict.rule, TraceSeverity::Info, TraceCertainty::Probable));
     addProblemLocks(problem, members);
+    problem.rule = problem.verdict.rule;
     problem.certainty = problem.verdict.certainty;
     problem.startedAtMs = nowMs;
     for (const AssessedLock& lock : members) {
@@ -209,6 +212,49 @@ void joinStoppedHolders(std::vector<std::vector<AssessedLock>>& parts)
     }
 }
 
+bool isOfCommonStop(const AssessedLock& lock)
+{
+    const Assessment& verdict = lock.verdict;
+    const bool hasStopped = verdict.rule == Rule::HolderGone || verdict.rule == Rule::RenewalsStopped;
+    return hasStopped && verdict.hasStoppedWithOthers() && verdict.isWarning() && !verdict.isPresumed
+        && !verdict.holdsData;
+}
+
+/// The process that the token names, or else the host that a trace saw; empty if neither is known.
+QByteArray stoppedHolderOf(const AssessedLock& lock)
+{
+    const QByteArray origin = tokenOriginOf(lock.record());
+    const QList<TracedHolder>& traced = evidenceIn(lock.record()).holders;
+    const bool wasObserved = traced.size() == 1 && traced.first().certainty == TraceCertainty::Observed;
+    return origin.isEmpty() && wasObserved ? traced.first().client.ip() : origin;
+}
+
+/// Joins the sets of locks of one common stop, unless they are known to have different holders. One holder's locks can
+/// differ in their pattern, connection, waiters and evidence.
+void joinCommonStops(std::vector<std::vector<AssessedLock>>& parts)
+{
+    std::map<std::pair<qint32, SteadyTime>, std::map<QByteArray, std::vector<AssessedLock>>> stops;
+    for (std::vector<AssessedLock>& part : std::exchange(parts, {})) {
+        const auto member = std::ranges::find_if(part, isOfCommonStop);
+        if (member == part.end()) {
+            parts.push_back(std::move(part));
+            continue;
+        }
+        auto& holders = stops[{ member->record().database, member->verdict.commonStopAt }];
+        std::ranges::copy(part, std::back_inserter(holders[stoppedHolderOf(*member)]));
+    }
+
+    for (auto& [stop, holders] : stops) {
+        // A trace may have seen only some of the holder's renewals.
+        if (holders.size() == 2 && holders.contains({})) {
+            std::ranges::copy(holders.begin()->second, std::back_inserter(holders.rbegin()->second));
+            holders.erase(holders.begin());
+        }
+        for (auto& [holder, locks] : holders)
+            parts.push_back(std::move(locks));
+    }
+}
+
 /// Joins the sets of locks of different processes and hosts that stopped at one moment.
 void joinStoppedFleet(std::vector<std::vector<AssessedLock>>& parts)
 {
@@ -234,11 +280,15 @@ void joinStoppedFleet(std::vector<std::vector<AssessedLock>>& parts)
     }
 }
 
-/// For a lock that no known process links to others. The first letter says what the locks have in common: the name,
-/// the token, the deadline (which the caller compares) or only the key.
+/// For a lock that no known process links to others. The first letter says what the locks have in common: the stop,
+/// the name, the token, the deadline (which the caller compares) or only the key.
 QByteArray likelyCauseOf(const AssessedLock& lock, bool sharesToken)
 {
     const LockRecord& record = lock.record();
+    if (isOfCommonStop(lock)) {
+        const qint64 stop = lock.verdict.commonStopAt.time_since_epoch().count();
+        return 's' + QByteArray::number(stop) + ' ' + stoppedHolderOf(lock);
+    }
     if (!lock.verdict.isContended || lock.isRemark())
         return 'n' + patternOfCandidate(*lock.candidate);
     if (sharesToken && tokenScopeOf(record.token, record.type, record.family) == TokenScope::Random)
@@ -293,6 +343,7 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
             parts.push_back(std::move(members));
     }
     joinStoppedHolders(parts);
+    joinCommonStops(parts);
     joinStoppedFleet(parts);
     for (const std::vector<AssessedLock>& part : parts)
         addHoldProblem(problems, part, nowMs);

@@ -22,6 +22,8 @@ public:
     void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems);
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
+    /// As LockAccount::dropOverwrittenHolds().
+    void dropOverwrittenHolds(const TraceReport& trace) { m_account.dropOverwrittenHolds(trace); }
     /// isUnprovenLock() of a listed lock, as of the latest delta.
     [[nodiscard]] bool isUnproven(LockId id) const;
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that

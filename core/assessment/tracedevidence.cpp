@@ -34,6 +34,11 @@ void addTracedSigns(HoldEvidence& evidence, const TracedLock& lock, const Eviden
         if (!evidence.isStartKnown || (renewed != unknownTime && renewed - evidence.heldSince >= interval * 3 / 2))
             evidence.renewalInterval = std::max(evidence.renewalInterval, interval);
     }
+
+    constexpr qint64 fewestRegularRenewals = 3;
+    const bool hasRhythm = lock.renewals >= fewestRegularRenewals && evidence.renewalInterval > 0ms;
+    if (hasRhythm && evidence.wasRenewed && end.steady - evidence.lastSign >= silenceOf(evidence.renewalInterval))
+        evidence.silentAfter = evidence.lastSign;
 }
 
 void addTracedWaiters(HoldEvidence& evidence, const TracedLock& lock, SteadyTime end)
@@ -122,6 +127,11 @@ void keepEarlierHolders(HoldEvidence& later, const HoldEvidence& earlier)
         TracedHolder kept = holder;
         if (later.isTraced() && kept.isConnected.value_or(false))
             kept.isConnected.reset();
+        if (current != later.holders.end()) {
+            const bool isRenewedSinceClose = holder.closedAt != unknownTime && later.lastSign > holder.closedAt;
+            kept.hasOutlivedConnection = kept.hasOutlivedConnection || isRenewedSinceClose;
+            current->hasOutlivedConnection = current->hasOutlivedConnection || kept.hasOutlivedConnection;
+        }
         if (current == later.holders.end() && later.holders.size() < HoldEvidence::mostNamedClients)
             later.holders.append(kept);
         else if (current != later.holders.end() && holder.certainty < current->certainty)
@@ -136,6 +146,8 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
 {
     HoldEvidence evidence;
     evidence.holders = lock.holders.mid(0, HoldEvidence::mostNamedClients);
+    for (TracedHolder& holder : evidence.holders)
+        holder.closedAt = end.steadyOf(holder.closedMs);
     evidence.blockedClients = lock.blockedClients;
     evidence.observedUntil = evidence.reviewedAt = end.steady;
     evidence.heldSince = end.steady - Milliseconds(std::max(lock.heldMs.value_or(0), lock.observedMs));
@@ -209,6 +221,8 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.longestHold = std::max(later.longestHold, earlier.longestHold);
     later.renewalInterval = later.renewalInterval > 0ms ? later.renewalInterval : earlier.renewalInterval;
     later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
+    later.silentAfter = std::max(later.silentAfter, earlier.silentAfter);
+    later.commonStopAt = std::max(later.commonStopAt, earlier.commonStopAt);
     keepEarlierSignOfLife(later, earlier);
     return later;
 }

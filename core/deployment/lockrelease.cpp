@@ -133,7 +133,8 @@ void LockRelease::chooseSamples()
 
     qsizetype processes = 0;
     for (const HolderGroup& group : m_review.holders().groups()) {
-        if (!group.process.isEmpty() && group.state() == HolderState::Unknown && processes++ < mostWeighed)
+        const bool mayBeConnected = group.state == Liveness::Unknown || group.state == Liveness::Silent;
+        if (!group.process.isEmpty() && mayBeConnected && processes++ < mostWeighed)
             m_samples.insert(group.locks.constFirst());
     }
 }

@@ -36,6 +36,8 @@ struct LockDoubts {
     QByteArray address; ///< of one such connection when it was last there
     SteadyTime lastConnected {}; ///< when a listing showed it last
     SteadyTime goneSince {}; ///< Gone: when a listing first did without it
+    /// The holder has renewed this hold after losing its connection, so a further loss does not show that it stopped.
+    bool hasOutlivedConnection = false;
 
     /// What the hold is too long for, in ms; 0 if it is not. With earlier holds their p99, else the lock's own TTL.
     quint32 usualHoldMs = 0;

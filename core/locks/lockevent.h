@@ -85,6 +85,7 @@ struct LockEvent {
     LossCause loss = LossCause::None;
     bool forced = false; ///< Released, HolderChanged: the audit log has a force-release of this hold
     bool overwritten = false; ///< Released: application data has replaced the token; not recorded
+    bool replacedInPlace = false; ///< HolderChanged: a write replaced a string that was never deleted; not recorded
     bool unread = false; ///< the hold was announced but ended before it could be read, so the holder is unknown
     bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
     HoldSummary hold; ///< if the event ends a hold of a live watch; not recorded

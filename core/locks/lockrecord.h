@@ -126,6 +126,8 @@ struct LockExtras {
     QString job; ///< the name of the job that the lock protects, if its library stores one; also part of `owner`
     /// Where a trace has seen the process that the token names; may be empty. It is only displayed, before `owner`.
     QString tracedHost;
+    /// The hosts that traces saw holding this key before, ready for display. Only set if `owner` is empty.
+    QString earlierHosts;
     /// All holders, where there can be several or one counts; null where `token` says it all.
     std::shared_ptr<const std::vector<LockHolder>> holders;
     quint64 holderCount = 0; ///< of all, where there are more than `holders`, which were read; else 0

@@ -27,6 +27,7 @@ void addInterval(RenewalRhythm& rhythm, Milliseconds interval)
 {
     rhythm.intervalsMs[rhythm.nextInterval]
         = quint32(std::clamp<qint64>(interval.count(), 1, std::numeric_limits<quint32>::max()));
+    rhythm.longestIntervalMs = std::max(rhythm.longestIntervalMs, rhythm.intervalsMs[rhythm.nextInterval]);
     rhythm.nextInterval = quint8((rhythm.nextInterval + 1) % RenewalRhythm::window);
     rhythm.intervalCount = quint8(std::min<size_t>(rhythm.intervalCount + 1U, RenewalRhythm::window));
     if (rhythm.intervalCount >= fewestIntervals)
@@ -41,6 +42,23 @@ void addToHistory(RenewalRhythm& rhythm, const SeenRenewal& beat)
 }
 
 } // namespace
+
+bool RenewalRhythm::isSteady() const
+{
+    constexpr qint64 jitterMs = 50;
+    const auto isUneven
+        = [this](quint32 ms) { return std::abs(qint64(ms) - qint64(periodMs)) > qint64(periodMs) / 4 + jitterMs; };
+    // One late renewal also shortens the next interval if the timer keeps its phase.
+    const qint64 allowed = intervalCount == window ? 2 : 0;
+    return intervalCount >= fewestIntervals
+        && std::count_if(intervalsMs.begin(), intervalsMs.begin() + intervalCount, isUneven) <= allowed;
+}
+
+Milliseconds silenceOf(Milliseconds period)
+{
+    constexpr Milliseconds shortestSilence { 15'000 };
+    return std::max(period * 7 / 2, shortestSilence);
+}
 
 quint16 beatsMissedBetween(SteadyTime lastBeat, SteadyTime until, quint32 periodMs)
 {
@@ -62,7 +80,7 @@ SteadyTime nextBeatCheck(const RenewalRhythm& rhythm, SteadyTime now)
 }
 
 std::shared_ptr<const RenewalRhythm> rhythmWithBeat(
-    const RenewalRhythm* before, const SeenRenewal& beat, bool keepHistory)
+    const RenewalRhythm* before, const SeenRenewal& beat, bool keepHistory, bool wasInterrupted)
 {
     auto rhythm = before ? std::make_shared<RenewalRhythm>(*before) : std::make_shared<RenewalRhythm>();
     const bool isAfterGap = beat.leftMs < 0;
@@ -70,7 +88,8 @@ std::shared_ptr<const RenewalRhythm> rhythmWithBeat(
         // What a reading found overdue is counted already.
         const quint16 missed = beatsMissedBetween(before->lastBeat, beat.at, before->periodMs);
         rhythm->missed = saturated(qint64(before->missed) + std::max(0, int(missed) - int(before->overdue)));
-        addInterval(*rhythm, duration_cast<Milliseconds>(beat.at - before->lastBeat));
+        if (!wasInterrupted || before->periodMs == 0)
+            addInterval(*rhythm, duration_cast<Milliseconds>(beat.at - before->lastBeat));
     }
     rhythm->overdue = 0;
     rhythm->lastBeat = beat.at;

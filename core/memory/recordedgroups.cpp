@@ -70,7 +70,9 @@ void addRecordedAcquisition(GroupRecord& record, const LockHistory& history, qin
 void addRecordedEnding(
     RememberedGroup& group, const LockHistory& history, const HeldInterval& held, const QByteArray& key)
 {
-    if (held.ended == HoldEnd::Released || held.ended == HoldEnd::HandedOver) {
+    // A handover is certain only if a write replaced the token.
+    const bool isOverwritten = held.mode == LockMode::Exclusive && !held.isUncertain;
+    if (held.ended == HoldEnd::Released || (held.ended == HoldEnd::HandedOver && !isOverwritten)) {
         ++group.releases;
         group.lastReleasedMs = std::max(group.lastReleasedMs, held.untilMs);
         group.longestReleasedMs = std::max(group.longestReleasedMs, held.untilMs - held.fromMs);

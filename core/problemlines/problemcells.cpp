@@ -3,14 +3,17 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/card/lockcard.h"
+#include "assessment/holdertext.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/thresholds.h"
+#include "assessment/tracedevidence.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "problemlines/rowfacts.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 namespace lockscope {
 
@@ -62,9 +65,50 @@ QString datedProblemPhrase(const Problem& problem, const ProblemReport* report)
         ProblemCellText::tr("%1 (observed at %2)").arg(QString(), wallSecondText(seenMs)));
 }
 
-QString problemRowSentence(const Problem& problem, const ProblemReport* report)
+/// The process that the tokens name, or the host that a trace saw. Empty unless the locks agree about it.
+QString stoppedHolderName(const Problem& problem)
+{
+    QSet<QString> names;
+    for (const SharedLock& lock : problem.locks)
+        names += processOrHostName(*lock);
+    names.remove(QString());
+    return names.size() == 1 ? *names.cbegin() : QString();
+}
+
+/// Empty unless the problem is that the renewals of several locks have stopped at a known time.
+QString stoppedHolderSentence(const Problem& problem, const CardContext& context)
+{
+    const auto isDatedStop
+        = [&context](const SharedLock& lock) { return holdFactsOf(*lock, context.now).hasStoppedWithOthers(); };
+    const bool hasStopped = problem.rule == Rule::HolderGone || problem.rule == Rule::RenewalsStopped;
+    if (!hasStopped || !context.report || !problem.isAboutCurrentHolds() || problem.remembered
+        || problem.verdict.isPresumed || problem.locks.size() < 2)
+        return {};
+    const auto dated = std::ranges::find_if(problem.locks, isDatedStop);
+    if (dated == problem.locks.end())
+        return {};
+
+    const EvidenceMoment now { context.report->takenAt, context.report->takenAtMs };
+    const QString time = wallSecondText(now.wallOf(evidenceIn(**dated).commonStopAt));
+    const QString name = context.disclosure == Disclosure::Nothing ? QString() : stoppedHolderName(problem);
+    QString sentence = ProblemCellText::tr("%1 stopped being renewed at %2.").arg(problemSubject(problem), time);
+    if (!name.isEmpty()) {
+        sentence = (problem.rule == Rule::HolderGone
+                ? ProblemCellText::tr("%1 stopped renewing %2 at %3, and has disconnected.")
+                : ProblemCellText::tr("%1 stopped renewing %2 at %3."))
+                       .arg(name, problemSubject(problem), time);
+    }
+    const bool hasWaiters = problem.isContended && problem.verdict.evidenceAge.count() == 0;
+    return hasWaiters ? ProblemCellText::tr("%1 Other clients want these locks.").arg(sentence) : sentence;
+}
+
+QString problemRowSentence(const Problem& problem, const CardContext& context)
 {
     constexpr int longestKey = 120;
+    if (QString sentence = stoppedHolderSentence(problem, context); !sentence.isEmpty())
+        return sentence;
+
+    const ProblemReport* report = context.report;
     const bool isProvenCycle
         = problem.kind == ProblemKind::Deadlock && problem.isCurrent() && !problem.verdict.isPresumed;
     if (isProvenCycle && problem.keys.size() == 2) {
@@ -121,7 +165,7 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
     }
 
     cells.sentence
-        = row.problem ? problemRowSentence(*row.problem, context.report) : leadRowSentence(*row.lead, *context.report);
+        = row.problem ? problemRowSentence(*row.problem, context) : leadRowSentence(*row.lead, *context.report);
     setProblemButton(cells, row, card, canTrace);
     cells.explanation = problemRowExplanation(cells, card);
     return cells;

@@ -88,6 +88,7 @@ void ObservationPeriod::take(const LockDelta& delta)
 void ObservationPeriod::take(const TraceReport& report)
 {
     m_log.endHoldsOf(m_trace.emplace(report));
+    m_log.dropOverwrittenHolds(report);
     if (m_matcher)
         m_matcher->take(report);
 }

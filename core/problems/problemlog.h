@@ -26,6 +26,8 @@ public:
 
     /// As WatchedEndings::endHoldsOf(). The owner of a trace report calls it before the report is used.
     void endHoldsOf(TraceReport& trace) const { m_endings.endHoldsOf(trace); }
+    /// As LockAccount::dropOverwrittenHolds(). The owner of a trace report calls it once for each report.
+    void dropOverwrittenHolds(const TraceReport& trace) { m_finder.dropOverwrittenHolds(trace); }
 
     /// find() and enter(). Call it about once a second. `trace` is the running or latest trace, or null.
     [[nodiscard]] ProblemReport update(const TraceReport* trace) { return update(trace, now()); }

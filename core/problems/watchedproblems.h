@@ -29,7 +29,7 @@ public:
     /// Every delta of the watch, in order.
     void take(const LockDelta& delta);
     /// The latest report of a trace of all locks, which replaces the previous one.
-    void take(TraceReport trace) { m_trace = std::move(trace); }
+    void take(TraceReport trace) { m_log.dropOverwrittenHolds(m_trace.emplace(std::move(trace))); }
     /// All alerts that fire now. With a store, each gets an incident.
     void take(QList<FiringAlert> alerts);
     /// What memory knows now, in place of what it knew before.

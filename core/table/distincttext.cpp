@@ -53,6 +53,30 @@ QString withKeptCharacters(const QString& text, const std::vector<qsizetype>& im
     return shown;
 }
 
+/// `count` characters of the beginning and the end, divided so that they contain the most of `positions`.
+QString withOneGap(const QString& text, const QList<qsizetype>& positions, qsizetype count)
+{
+    // A text that was cut before has its ellipsis at the end.
+    const bool hasNoEnd = text.endsWith(u'\u2026');
+    const qsizetype usualHead = count - count / 3;
+    const auto rankOf = [&](qsizetype head) {
+        const auto isShown = [&](qsizetype at) { return at < head || at >= text.size() - (count - head); };
+        return std::pair(std::ranges::count_if(positions, isShown), -std::abs(head - usualHead));
+    };
+
+    qsizetype head = count;
+    for (qsizetype other = 0; other < count && !hasNoEnd; ++other)
+        head = rankOf(other) > rankOf(head) ? other : head;
+
+    QString start = text.first(head);
+    QString end = text.last(count - head);
+    if (!start.isEmpty() && start.back().isHighSurrogate())
+        start.chop(1);
+    if (!end.isEmpty() && end.front().isLowSurrogate())
+        end.remove(0, 1);
+    return start + u'\u2026' + end;
+}
+
 /// Shortens `IP:PORT` at one end, because a gap among numbers and dots is unreadable. Empty for other texts.
 std::optional<QString> shortenedAddress(
     const QString& text, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits)
@@ -101,6 +125,20 @@ QString shortenedAround(
         (fits(withKeptCharacters(text, importance, count)) ? fitting : tooMany) = count;
     }
     return withKeptCharacters(text, importance, fitting);
+}
+
+QString shortenedToken(
+    const QString& token, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits)
+{
+    if (fits(token))
+        return token;
+
+    qsizetype fitting = 0;
+    for (qsizetype tooMany = token.size(); fitting + 1 < tooMany;) {
+        const qsizetype count = std::midpoint(fitting, tooMany);
+        (fits(withOneGap(token, positions, count)) ? fitting : tooMany) = count;
+    }
+    return withOneGap(token, positions, fitting);
 }
 
 QString shortenedHolder(

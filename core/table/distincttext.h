@@ -17,6 +17,10 @@ namespace lockscope {
 [[nodiscard]] QString shortenedAround(
     const QString& text, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits);
 
+/// The same with a single ellipsis, because a token with several gaps cannot be compared with another.
+[[nodiscard]] QString shortenedToken(
+    const QString& token, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits);
+
 /// The same for a holder such as `mail (10.0.0.5:4000) · web-1 · pid 7`. The address and the last parts are left out
 /// whole, so that the first name stays readable.
 [[nodiscard]] QString shortenedHolder(

@@ -265,7 +265,7 @@ RecentChange ListRows::cue(qsizetype row, SteadyTime now) const
 const ListSection* ListRows::groupAt(qsizetype row) const
 {
     const ListSection* section = m_sections.sectionAt(row);
-    return section && section->row == row ? section : nullptr;
+    return section && section->row == row && !section->isPlain ? section : nullptr;
 }
 
 QList<SharedLock> ListRows::locksOf(const ListSection& section) const

@@ -16,6 +16,7 @@ namespace {
 
 /// Bounds the time that one update spends on the locks of all holders.
 constexpr qsizetype mostDescribedHolderLocks = 2000;
+constexpr qsizetype mostSummedLocks = 10'000;
 
 QString tracedProcessName(const ListGroup& group, const LockRecord& lock)
 {
@@ -54,6 +55,26 @@ int ListSections::problemRankOf(const ListSection& section) const
     if (section.group.kind == ListGroup::Kind::Pattern)
         return m_problemRanks.value(section.group);
     return section.worst && m_view.sort().column == LockColumn::State ? lockSeverity(*section.worst) : 0;
+}
+
+void ListSections::describeGroups(QList<ListSection>& sections) const
+{
+    const std::shared_ptr<const LockRows> rows = m_view.rows();
+    const qsizetype mostLocks = m_view.rowCount() <= mostSummedLocks
+        ? m_view.rowCount()
+        : std::max<qsizetype>(mostSummedLocks / std::max<qsizetype>(sections.size(), 1), 1);
+
+    std::vector<const SharedLock*> locks;
+    for (ListSection& section : sections) {
+        locks.clear();
+        for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
+            if (const LockId id = m_view.recordAt(section.firstLock + i)->id; rows->find(id))
+                locks.push_back(&rows->shared(id.slot));
+        }
+        section.figures = groupFiguresOf(locks);
+        section.figures.isSample = section.lockRows > mostLocks;
+    }
+    describeHolders(sections);
 }
 
 // Problems are not reported by holder, so they are read from the locks. In the default order, the worst come first.
@@ -130,7 +151,15 @@ void ListSections::update()
         sections.append({ grouper->group(number), number, first, rows, rows - ghosts.value(number) });
     }
 
-    describeHolders(sections);
+    if (m_crowded.size() > 4 * LockGrouper::mostGroups)
+        m_crowded.removeIf([this](const ListGroup& group) { return !m_expanded.contains(group); });
+    for (ListSection& section : sections) {
+        if (section.held > 1)
+            m_crowded += section.group;
+        section.isPlain = !m_crowded.contains(section.group);
+    }
+
+    describeGroups(sections);
     sort(sections);
     for (ListSection& section : sections)
         append(std::move(section));
@@ -138,9 +167,9 @@ void ListSections::update()
 
 void ListSections::append(ListSection section)
 {
-    section.isExpanded = m_expanded.value(section.group, !m_view.filter().isEmpty());
+    section.isExpanded = section.isPlain || m_expanded.value(section.group, !m_view.filter().isEmpty());
     section.row = m_rowCount;
-    m_rowCount += 1 + (section.isExpanded ? section.lockRows : 0);
+    m_rowCount = section.firstLockRow() + (section.isExpanded ? section.lockRows : 0);
     m_indexByNumber.insert(section.number, m_sections.size());
     m_sections += std::move(section);
 }
@@ -161,7 +190,7 @@ QList<ListSection> ListSections::recount(const LockView::Pending& pending)
         const auto number = quint16(section.number);
         section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
     }
-    describeHolders(m_sections);
+    describeGroups(m_sections);
     return missing;
 }
 
@@ -182,7 +211,7 @@ qsizetype ListSections::lockAt(qsizetype row) const
     if (!m_isGrouped)
         return row >= m_firstRow && row < rowCount() ? row - m_firstRow : -1;
     const ListSection* section = sectionAt(row);
-    return section && row > section->row ? section->firstLock + row - section->row - 1 : -1;
+    return section && row >= section->firstLockRow() ? section->firstLock + row - section->firstLockRow() : -1;
 }
 
 qsizetype ListSections::rowOfLock(qsizetype lockRow) const
@@ -192,7 +221,7 @@ qsizetype ListSections::rowOfLock(qsizetype lockRow) const
     if (!m_isGrouped)
         return m_firstRow + lockRow;
     const ListSection& section = m_sections.at(m_indexByNumber.value(m_view.groupAt(lockRow)));
-    return section.isExpanded ? section.row + 1 + lockRow - section.firstLock : -1;
+    return section.isExpanded ? section.firstLockRow() + lockRow - section.firstLock : -1;
 }
 
 } // namespace lockscope

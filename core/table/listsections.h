@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "table/groupfigures.h"
 #include "table/lockview.h"
+
+#include <QSet>
 
 namespace lockscope {
 
@@ -14,9 +17,13 @@ struct ListSection {
     qsizetype held = 0;
     bool isExpanded = false;
     qsizetype row = 0; ///< of the list
+    bool isPlain = false; ///< it has never had two locks at once, so it is always expanded, and has no row of its own
+    GroupFigures figures {};
     // Only in a list by holder.
     SharedLock worst {}; ///< the lock with the most severe problem; null if none has one
     QString tracedName {}; ///< of a process that its tokens identify only by a random ID; empty without a trace
+
+    [[nodiscard]] qsizetype firstLockRow() const { return isPlain ? row : row + 1; } ///< of the list
 };
 
 /// Maps the rows of the list to the groups and the rows of a LockView. Without groups, they differ by firstRow(). The
@@ -57,6 +64,7 @@ public:
 private:
     [[nodiscard]] qsizetype endOfGroup(qsizetype first) const;
     [[nodiscard]] int problemRankOf(const ListSection& section) const;
+    void describeGroups(QList<ListSection>& sections) const;
     void describeHolders(QList<ListSection>& sections) const;
     void sort(QList<ListSection>& sections) const;
 
@@ -65,6 +73,7 @@ private:
     QHash<int, qsizetype> m_indexByNumber;
     QHash<ListGroup, int> m_problemRanks;
     QHash<ListGroup, bool> m_expanded; // as the user has chosen
+    QSet<ListGroup> m_crowded; // have had two locks at once, and keep their row, so that it does not come and go
     qsizetype m_firstRow = 0;
     qsizetype m_rowCount = 0;
     bool m_isGrouped = false;

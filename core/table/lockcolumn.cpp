@@ -126,18 +126,25 @@ int urgencyRank(const LockRecord& record)
     return lowestBlockingScore - (score > lowestBlockingScore ? 1 : 2);
 }
 
+constexpr int droppedAgeBits = 64 - stateProminenceBit;
+
+quint64 stateRank(const LockRecord& record)
+{
+    return (quint64(urgencyRank(record)) << (stateProminenceBit + 2)) | (heldRank(record) >> droppedAgeBits);
+}
+
 constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
     { .column = LockColumn::State,
         .id = "state",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "STATE"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
-        .tip
-        = QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. This column sorts by severity, then by age."),
+        .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The lock's state. This column sorts by severity. Locks with waiters and small groups come next."),
         .window = { 24, 19 },
         .terminal = { 11, 0 },
         .value = stateCellValue,
-        .rank = [](const LockRecord& lock) { return (quint64(urgencyRank(lock)) << 56) | (heldRank(lock) >> 8); },
-        .rankTolerance = heldRankTolerance >> 8 },
+        .rank = stateRank,
+        .rankTolerance = heldRankTolerance >> droppedAgeBits },
     { .column = LockColumn::Key,
         .id = "key",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "KEY"),

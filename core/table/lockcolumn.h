@@ -85,6 +85,9 @@ struct LockColumnSpec {
 [[nodiscard]] QString lockCell(
     const LockRecord& lock, LockColumn column, const LockCellStyle& style, SteadyTime now, const QString& node);
 
+/// The rank of a state has the severity in its highest bits. It leaves two bits from this one on for a Prominence.
+inline constexpr int stateProminenceBit = 55;
+
 struct LockSort {
     LockColumn column = LockColumn::Remaining;
     Qt::SortOrder order = Qt::AscendingOrder;

@@ -65,8 +65,10 @@ bool isSuspect(const LockRecord& record, const QByteArray& beginning)
 {
     if (!isProbablyStuck(record))
         return false;
-    const std::optional<ProblemKind> problem = assess(record).problem;
-    if (problem && problemKindName(*problem).startsWith(QLatin1StringView(beginning)))
+    // Scripts release what `stuck:` selects, so it waits for half of the lease unless clients are kept out.
+    const Assessment verdict = assess(record);
+    const bool isTooEarly = beginning.isEmpty() && verdict.isStopEarly && !verdict.isContended;
+    if (verdict.problem && !isTooEarly && problemKindName(*verdict.problem).startsWith(QLatin1StringView(beginning)))
         return true;
     const std::vector<Suspicion> suspicions = suspicionsOf(record);
     return std::any_of(suspicions.begin(), suspicions.end(), [&](const Suspicion& suspicion) {

@@ -50,7 +50,10 @@ quint64 textRank(QByteArrayView text)
 
 quint64 LockOrder::rank(const LockRecord& record) const
 {
-    return isText() ? textRank(text(record)) : m_spec->rank(record);
+    if (isText())
+        return textRank(text(record));
+    const quint64 prominence = m_prominence ? quint64(m_prominence->of(record.id.slot)) : 0;
+    return m_spec->rank(record) | (prominence << stateProminenceBit);
 }
 
 std::strong_ordering LockOrder::compareColumn(const LockRecord& a, const LockRecord& b) const
@@ -64,7 +67,7 @@ std::strong_ordering LockOrder::compareColumn(const LockRecord& a, const LockRec
             return compareBytes(a.hasToken ? QByteArrayView(a.token) : QByteArrayView(),
                 b.hasToken ? QByteArrayView(b.token) : QByteArrayView());
         default:
-            return isText() ? compareBytes(text(a), text(b)) : m_spec->rank(a) <=> m_spec->rank(b);
+            return isText() ? compareBytes(text(a), text(b)) : rank(a) <=> rank(b);
         }
     }();
     return m_sort.order == Qt::AscendingOrder ? ascending : 0 <=> ascending;

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "locks/lockrecord.h"
 #include "table/lockcolumn.h"
+#include "table/rowprominence.h"
 
 #include <compare>
 
@@ -12,13 +13,15 @@ namespace lockscope {
 /// Strict order of locks by a column, then by slot: no two rows are equal, so a row is found by binary search. Nothing
 /// in it changes while time passes: what is left is ordered by deadline, and how long held by its beginning. Keys,
 /// tokens and owners compare as bytes (who tells no owner, by its token), locks without TTL come behind all that have
-/// one. States go by severity and, of equals, by how long they are held: descending, what is wrong comes first and the
-/// youngest last, and no renewal moves a row. Thread-safe value.
+/// one. States go by severity, then by Prominence, and then by how long they are held: descending, what is wrong comes
+/// first and the youngest last, and no renewal moves a row. Thread-safe value.
 class LockOrder {
 public:
     LockOrder() = default;
-    explicit LockOrder(LockSort sort)
+    /// `prominence` may be null. Otherwise it outlives the order, and is read whenever a state is ranked.
+    explicit LockOrder(LockSort sort, const RowProminence* prominence = nullptr)
         : m_sort(sort)
+        , m_prominence(sort.column == LockColumn::State ? prominence : nullptr)
     {
     }
     [[nodiscard]] LockSort sort() const { return m_sort; }
@@ -40,6 +43,7 @@ public:
 
 private:
     LockSort m_sort;
+    const RowProminence* m_prominence = nullptr;
     const LockColumnSpec* m_spec = &lockColumnSpec(m_sort.column);
 };
 

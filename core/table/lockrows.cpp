@@ -49,6 +49,7 @@ void LockRows::clear()
     const bool isLarge = m_count > 20000;
     auto old = std::make_shared<std::vector<std::unique_ptr<Chunk>>>(std::move(m_chunks));
     m_chunks.clear();
+    m_prominence = {};
     m_count = 0;
     m_stuck = 0;
     // A million byte arrays take tens of milliseconds to free.

@@ -3,6 +3,7 @@
 
 #include "base/bringnear.h"
 #include "locks/lockrecord.h"
+#include "table/rowprominence.h"
 
 #include <array>
 #include <atomic>
@@ -45,6 +46,10 @@ public:
     /// How many of them may be stuck: isProbablyStuck().
     [[nodiscard]] qsizetype stuckCount() const { return m_stuck; }
 
+    /// Of the locks that a view has taken in. It is written and read under the same mutex as they are.
+    [[nodiscard]] RowProminence& prominence() { return m_prominence; }
+    [[nodiscard]] const RowProminence& prominence() const { return m_prominence; }
+
     void store(SharedLock lock); ///< in the slot of its id, over what is there
     void erase(quint32 slot);
     /// Forgets all; frees a large number elsewhere than in the calling thread.
@@ -66,6 +71,7 @@ private:
     [[nodiscard]] SharedLock& place(quint32 slot) { return (*m_chunks[slot / chunkSize])[slot % chunkSize]; }
 
     std::vector<std::unique_ptr<Chunk>> m_chunks;
+    RowProminence m_prominence;
     qsizetype m_count = 0;
     qsizetype m_stuck = 0;
     mutable std::mutex m_mutex;

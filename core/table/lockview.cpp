@@ -77,6 +77,7 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
         if (changed && changed->id.isValid())
             takeChanged(std::move(changed), now, values);
     }
+    m_rows->prominence().decide();
     for (const LockEvent& event : delta.events) {
         m_traces.explain(event);
         if (m_isBriefFolded && holdEndOf(event))
@@ -161,6 +162,7 @@ bool LockView::takeRemoved(LockId id, SteadyTime now)
     }
     if (m_isBriefFolded)
         m_brief.ended(*record, now);
+    m_rows->prominence().remove(id.slot);
     m_rows->erase(id.slot);
     touch(id.slot);
     markDirty(id.slot);
@@ -244,6 +246,11 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
         takeRemoved(old->id, now);
         old = nullptr;
     }
+    if (old)
+        m_rows->prominence().update(record);
+    else
+        m_rows->prominence().add(record);
+
     const bool isShown = m_flags[slot] & InOrder;
     if (old && isShown) {
         values.push_back(slot);
@@ -392,7 +399,7 @@ LockArrangement LockView::beginArrangement(
     arrangement.rows = m_rows;
     arrangement.filter = filter;
     useBriefNames(arrangement.filter);
-    arrangement.order = LockOrder(sort);
+    arrangement.order = LockOrder(sort, &m_rows->prominence());
     arrangement.now = now;
     if (grouping != ListGrouping::None)
         arrangement.grouper = std::make_shared<LockGrouper>(grouping);

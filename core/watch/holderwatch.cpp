@@ -118,8 +118,11 @@ void HolderWatch::answer(ClientEvidence evidence, QByteArrayView list)
     m_listing->evidence = evidence;
     m_listing->answeredAt = m_clock.now();
     m_listing->rest = Milliseconds(list.size() / bytesPerMs);
-    if (evidence == ClientEvidence::Available)
-        m_listing->clients = std::make_shared<const ClientIndex>(parseClientList(list));
+    if (evidence == ClientEvidence::Available) {
+        const std::vector<ServerClient> clients = parseClientList(list);
+        m_listing->clients = std::make_shared<const ClientIndex>(clients);
+        m_listing->areWritesPaused = std::ranges::any_of(clients, &ServerClient::isPaused);
+    }
     read();
 }
 
@@ -127,6 +130,8 @@ void HolderWatch::read()
 {
     m_readAt = m_listing->answeredAt;
     m_evidence = m_listing->evidence;
+    if (m_listing->areWritesPaused)
+        m_tracker.noteInterruption();
     if (!m_listing->clients)
         forgetLinks();
     if (m_evidence == ClientEvidence::Refused) {
@@ -175,6 +180,8 @@ bool HolderWatch::follow(const ClientIndex& clients)
         Join& join = it.value();
         const std::optional<QByteArray> address = clients.addressOf(join.found.identity);
         const HolderLink before = join.found.link;
+        if (before == HolderLink::Gone && address && wasRenewedSince(it.key(), join.found.goneSince))
+            join.found.hasOutlivedConnection = true;
         if (address) {
             join.misses = 0;
             join.found.link = HolderLink::Connected;
@@ -194,6 +201,12 @@ bool HolderWatch::follow(const ClientIndex& clients)
             isNews = true;
     }
     return isNews;
+}
+
+bool HolderWatch::wasRenewedSince(LockId id, SteadyTime time) const
+{
+    const LockStore::Slot* slot = m_tracker.store().find(id);
+    return slot && slot->record().extras->rhythm && slot->record().extras->rhythm->lastBeat > time;
 }
 
 bool HolderWatch::joinMore(const ClientIndex& clients)

@@ -20,6 +20,7 @@ namespace lockscope {
 struct ClientListing {
     ClientEvidence evidence = ClientEvidence::Unknown; ///< Unknown: it was not asked yet
     std::shared_ptr<const ClientIndex> clients; ///< null where the evidence is not Available
+    bool areWritesPaused = false;
     Milliseconds rest { 0 }; ///< until the next question, for the sake of the server
     SteadyTime answeredAt {};
     std::optional<SteadyTime> askedAt; ///< an answer is awaited
@@ -52,6 +53,7 @@ private:
     void read();
     void forgetLinks();
     [[nodiscard]] bool follow(const ClientIndex& clients);
+    [[nodiscard]] bool wasRenewedSince(LockId id, SteadyTime time) const;
     [[nodiscard]] bool joinMore(const ClientIndex& clients);
 
     /// A holder whose connection was seen.

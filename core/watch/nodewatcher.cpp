@@ -16,6 +16,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <array>
 
 namespace lockscope {
 
@@ -29,6 +30,8 @@ constexpr int pulsesPerCheck = 5;
 constexpr int mostDatabasesAtFullPace = 16;
 /// A little less than a pulse: the next one tells that this one had no answer.
 constexpr auto answerPatience = 900ms;
+/// A shorter wait for a reply can be due to a slow link or a busy computer.
+constexpr auto shortestServerStall = 1900ms;
 constexpr auto retryDelay = 500ms;
 constexpr auto neighbourPatience = 1500ms;
 /// In less time nobody changes his role and his data.
@@ -61,6 +64,15 @@ ConnectionOptions connectionOptions(const WatchOptions& options, const char* rol
     result.findsClosedCommands = true;
     result.standsBackFor = options.standsBackFor;
     return result;
+}
+
+/// Whether the server refuses or delays the writes of holders, or does not receive them from its master.
+bool preventsRenewals(const Error& error)
+{
+    using enum Trouble;
+    constexpr std::array troubles { WritesPaused, OutOfMemory, TooFewReplicas, SavingFails, AppendingFails,
+        ReplicaCutOff, ReplicaWithoutData };
+    return std::ranges::find(troubles, troubleOf(error)) != troubles.end();
 }
 
 ChangeFeed::Options hearingOptions(const WatchOptions& options, const LockTracker& tracker)
@@ -681,6 +693,7 @@ void NodeWatcher::handleReadFailure(const Error& error)
         giveUp(error);
         return;
     }
+    m_tracker.noteInterruption();
     // A pass with holes in it is none.
     m_passes.abort();
     confirmUnchangedLocks(lastHeardMs());
@@ -698,6 +711,9 @@ void NodeWatcher::handleRefusal(const Error& error)
 
 void NodeWatcher::noteSilence()
 {
+    if (m_connection.silentSince(shortestServerStall))
+        m_tracker.noteInterruption();
+
     const bool isSilent = m_connection.silentSince(answerPatience).has_value();
     if (std::exchange(m_isSilent, isSilent) != isSilent)
         Q_EMIT statusChanged();
@@ -763,9 +779,13 @@ void NodeWatcher::pulse()
     m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
     noteSilence();
+    if (std::ranges::any_of(m_roleCheck.facts().troubles, preventsRenewals))
+        m_tracker.noteInterruption();
     m_connection.send({ "DBSIZE" }, [this, sentAt = m_pulsedAt](const Result<ReplyView>& reply) {
         if (reply || isRefusal(reply.error()))
             m_roundTrip = steadyNow() - sentAt;
+        else
+            m_tracker.noteInterruption(); // such as BUSY or LOADING
         noteSilence();
         if (reply)
             handleKeyCount(reply->toInteger());

@@ -171,6 +171,11 @@ private:
     quint32 m_slots = 0;
 };
 
+inline bool hasActiveOwner(const LockRecord& record, SteadyTime now)
+{
+    return isOwnerActive(record, holdFactsOf(record, now), now);
+}
+
 /// A deadlock of two locks, as a trace reports it.
 inline TraceFinding deadlockFinding(const TracedLock& one, const TracedLock& other)
 {

@@ -74,9 +74,12 @@ bool ColumnContents::measureRow(int row)
 {
     const auto* model = static_cast<const LockTableModel*>(m_view->model());
     if (const ListSection* group = model->rows().groupAt(row)) {
-        const bool hasLongerName = measureText(LockColumn::Key, model->groupRows().name(*group));
-        const QString verdict = model->groupRows().verdict(*group);
-        return (!verdict.isEmpty() && measureText(LockColumn::State, verdict)) || hasLongerName;
+        const GroupRows& groups = model->groupRows();
+        const QString verdict = groups.verdict(*group);
+        const bool hasLongerName = measureText(LockColumn::Key, groups.name(*group) + u"    " + groups.status(*group));
+        const bool hasLongerHolder
+            = measureText(LockColumn::Owner, GroupRows::figure(*group, LockColumn::Owner, model->now()));
+        return (!verdict.isEmpty() && measureText(LockColumn::State, verdict)) || hasLongerName || hasLongerHolder;
     }
 
     // The text of a search result spans all columns.

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/evenrowheader.h"
 
+#include <QLibraryInfo>
+#include <QVersionNumber>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -16,7 +19,8 @@ void EvenRowHeader::setModel(QAbstractItemModel* model)
 {
     QHeaderView::setModel(model);
     // From Qt 6.9 on, a header keeps no data for rows that are all alike, and initializeSections() cannot shorten it.
-    if (!model || QT_VERSION >= QT_VERSION_CHECK(6, 9, 0))
+    // The program can run with a newer Qt than it was built with.
+    if (!model || QLibraryInfo::version() >= QVersionNumber(6, 9))
         return;
     disconnect(model, &QAbstractItemModel::rowsInserted, this, nullptr);
     disconnect(model, &QAbstractItemModel::rowsAboutToBeRemoved, this, nullptr);

@@ -1,14 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/grouprows.h"
 
+#include "assessment/holdage.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "common/figure.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
+#include "locktable/lockcolumns.h"
 #include "problemlines/outlinetext.h"
 
 namespace lockscope {
+
+namespace {
+
+QString groupHolderText(const GroupFigures& figures)
+{
+    if (figures.holderCount == 0)
+        return unknownFigure();
+    if (figures.holderCount == 1 && !figures.hasUnknownHolders && !figures.isSample && !Presentation::isOn())
+        return figures.holder;
+
+    const QString count = GroupRows::tr("%Ln holders", nullptr, int(figures.holderCount));
+    return figures.hasUnknownHolders || figures.isSample ? QString(u"\u2265 " + count) : count;
+}
+
+QString groupWaitersText(const GroupFigures& figures)
+{
+    if (figures.waiters > 0)
+        return GroupRows::tr("≥ %L1 waiting").arg(figures.waiters);
+    return figures.isPolled ? GroupRows::tr("clients probably waiting") : QString();
+}
+
+} // namespace
 
 void GroupRows::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
 {
@@ -78,7 +104,9 @@ QString GroupRows::verdict(const ListSection& section) const
 
 QString GroupRows::status(const ListSection& section) const
 {
-    const QString held = tr("%L1 held").arg(section.held);
+    const QString waiters = groupWaitersText(section.figures);
+    const QString held
+        = tr("%L1 held").arg(section.held) + (waiters.isEmpty() ? QString() : QString(u" \u00b7 " + waiters));
     const GroupTrend* trend = trendOf(section.group);
     if (!trend)
         return held;
@@ -101,11 +129,33 @@ QString GroupRows::details(const ListSection& section) const
     return paragraphs.join(u"\n\n");
 }
 
-QVariant GroupRows::data(const ListSection& section, LockColumn column, int role) const
+QString GroupRows::figure(const ListSection& section, LockColumn column, SteadyTime now)
+{
+    const GroupFigures& figures = section.figures;
+    if (!figures.oldest)
+        return {};
+
+    if (column == LockColumn::Owner)
+        return section.group.kind == ListGroup::Kind::Holder ? QString() : groupHolderText(figures);
+    if (column == LockColumn::Held) {
+        HoldAge age = shownAgeOf(*figures.oldest, now);
+        age.bound = figures.isSample && age.bound == HeldBound::Exact ? HeldBound::AtLeast : age.bound;
+        return age.isKnown() ? holdAgeText(age, calmDurationText) : holdAgeText(age);
+    }
+    if (column == LockColumn::Remaining) {
+        const QString shortest = lockCellText(*figures.soonest, column, now);
+        return figures.isSample && figures.soonest->hasDeadline() ? QString(u"\u2264 " + shortest) : shortest;
+    }
+    return {};
+}
+
+QVariant GroupRows::data(const ListSection& section, LockColumn column, int role, SteadyTime now) const
 {
     switch (role) {
     case Qt::DisplayRole:
-        return column == LockColumn::Key ? name(section) : column == LockColumn::State ? status(section) : QString();
+        return column == LockColumn::Key  ? name(section)
+            : column == LockColumn::State ? status(section)
+                                          : figure(section, column, now);
     case Qt::ToolTipRole:
         return plainTip(details(section));
     case Qt::AccessibleTextRole:

@@ -9,7 +9,7 @@
 
 namespace lockscope {
 
-/// The texts of the list's group rows: the name, the count and the worst current state. GUI thread.
+/// The texts of the list's group rows: the name, the count, the worst current state and the figures. GUI thread.
 class GroupRows {
     Q_DECLARE_TR_FUNCTIONS(lockscope::GroupRows)
 
@@ -25,7 +25,9 @@ public:
     [[nodiscard]] QString verdict(const ListSection& section) const; ///< empty without a problem
     [[nodiscard]] QString status(const ListSection& section) const; ///< `semaphore · 9 held`
     [[nodiscard]] QString details(const ListSection& section) const; ///< in paragraphs
-    [[nodiscard]] QVariant data(const ListSection& section, LockColumn column, int role) const;
+    /// The holder, the oldest age or the shortest TTL; empty for other columns.
+    [[nodiscard]] static QString figure(const ListSection& section, LockColumn column, SteadyTime now);
+    [[nodiscard]] QVariant data(const ListSection& section, LockColumn column, int role, SteadyTime now) const;
 
 private:
     const LockTrends* m_trends = nullptr;

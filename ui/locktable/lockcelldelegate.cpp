@@ -153,8 +153,8 @@ LockCellDelegate::LaidOutText& LockCellDelegate::laidOut(const TextKey& key) con
     QString shown = key.text;
     if (!key.differences.isEmpty()) {
         const auto fits = [&](const QString& text) { return quickTextWidth(text, metrics) <= key.width; };
-        shown = key.isHolder ? shortenedHolder(key.text, key.differences, fits)
-                             : shortenedAround(key.text, key.differences, fits);
+        const auto shortened = key.isHolder ? shortenedHolder : key.isFixedWidth ? shortenedToken : shortenedAround;
+        shown = shortened(key.text, key.differences, fits);
     } else if (quickTextWidth(key.text, metrics) > key.width) {
         shown = metrics.elidedText(key.text, Qt::ElideRight, key.width);
     }

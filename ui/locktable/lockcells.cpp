@@ -16,8 +16,11 @@ void LockCells::update(const LockDelta& delta)
     m_nodes = delta.status.nodes;
     if (delta.reset) {
         m_firstFamily.reset();
-        m_hasSeveralFamilies = false;
+        m_hasSeveralFamilies = m_knowsHolder = false;
     }
+    m_knowsHolder = m_knowsHolder
+        || std::ranges::any_of(delta.changed, [](const SharedLock& lock) { return !lock->extras->owner.isEmpty(); });
+
     // Once set, the flag stays, so that a short-lived lock does not make a column come and go.
     if (m_hasSeveralFamilies || delta.changed.empty())
         return;

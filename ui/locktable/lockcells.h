@@ -21,6 +21,8 @@ public:
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< empty if the node is unknown
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const { return m_hasSeveralFamilies; }
+    /// Whether a lock has been listed since the last reset, and none had a known holder.
+    [[nodiscard]] bool lacksHolders() const { return m_firstFamily && !m_knowsHolder; }
     [[nodiscard]] LinkState link() const { return m_link; }
 
     [[nodiscard]] QVariant ofLock(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const;
@@ -36,6 +38,7 @@ private:
     LinkState m_link = LinkState::Connecting;
     std::optional<FamilyId> m_firstFamily;
     bool m_hasSeveralFamilies = false;
+    bool m_knowsHolder = false;
 };
 
 } // namespace lockscope

@@ -518,7 +518,7 @@ void LockTableModel::apply(LockDelta&& delta)
     const ListSections& sections = d->rows.sections();
     if (changed && !sections.isGrouped())
         d->announceChangedValues(d->listRow(changed->first), d->listRow(changed->second));
-    else if (changed && sections.rowCount() > d->listRow(sections.sections().size())) // a group is expanded
+    else if (changed && std::ranges::any_of(sections.sections(), &ListSection::isExpanded))
         d->announceChangedValues(0, rowCount() - 1);
     const qsizetype countedOwnLocks = d->rows.pinned().countedLocks();
     d->refreshPinned();
@@ -650,7 +650,7 @@ void LockTableModel::setExpanded(const ListGroup& group, bool isExpanded)
     if (isExpanded)
         settle(); // or the group would open without the locks that it counts
     const ListSection* section = d->rows.sections().sectionOf(wanted);
-    if (!section || section->isExpanded == isExpanded)
+    if (!section || section->isPlain || section->isExpanded == isExpanded)
         return;
     d->relayOut(isExpanded ? section->lockRows : 0, [&] {
         d->rows.sections().setExpanded(wanted, isExpanded);
@@ -769,6 +769,8 @@ QString LockTableModel::nodeName(const LockRecord& lock) const { return d->cells
 
 bool LockTableModel::hasSeveralFamilies() const { return d->cells.hasSeveralFamilies(); }
 
+bool LockTableModel::lacksHolders() const { return d->cells.lacksHolders(); }
+
 SteadyTime LockTableModel::now() const { return d->clock.now(); }
 
 int LockTableModel::rowCount(const QModelIndex& parent) const
@@ -786,7 +788,7 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
     if (const BriefRows::Row* brief = d->rows.briefAt(index.row()))
         return d->cells.ofBrief(*brief, column, role, now());
     if (const ListSection* section = d->rows.groupAt(index.row()))
-        return d->groupRows.data(*section, column, role);
+        return d->groupRows.data(*section, column, role, now());
     const LockRecord* lock = recordAt(index.row());
     if (const ExtraRow* extra = d->rows.extraAt(index.row()); extra && !lock)
         return LockCells::ofMatch(*extra, column, role);

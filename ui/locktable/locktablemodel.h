@@ -100,6 +100,8 @@ public:
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< by the last delta
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const;
+    /// Whether locks have been listed since the last reset, and the holder of none of them was known.
+    [[nodiscard]] bool lacksHolders() const;
     // The same for searchLocks() and countFigures().
     [[nodiscard]] LockSearch search(const QString& typed) const;
     [[nodiscard]] LockCensus census() const;

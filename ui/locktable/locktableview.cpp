@@ -217,7 +217,7 @@ void LockTableView::Private::paintWideRows()
             continue;
         const bool isSelected = q->selectionModel()->isSelected(model->index(row, firstColumn()));
         const WideRow area { .rect = { 0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row) },
-            .keyCell = q->visualRect(model->index(row, int(LockColumn::Key))),
+            .cellOf = [this, row](LockColumn column) { return q->visualRect(model->index(row, int(column))); },
             .selectedText = isSelected ? q->palette().color(QPalette::HighlightedText) : QColor() };
         paintWideRow(painter, area, *model, row);
     }

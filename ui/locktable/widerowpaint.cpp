@@ -10,6 +10,7 @@
 #include "problems/problemtally.h"
 
 #include <QPainter>
+#include <array>
 
 namespace lockscope {
 
@@ -36,28 +37,64 @@ void paintGroupArrow(QPainter& painter, const QRect& area, bool isExpanded, cons
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
 
+constexpr std::array groupFigureColumns { LockColumn::Owner, LockColumn::Held, LockColumn::Remaining };
+
+QRect groupCellText(const WideRow& row, LockColumn column)
+{
+    const QRect cell = row.cellOf(column);
+    return cell.isEmpty() ? cell : cell.adjusted(wideRowMargin, 0, -wideRowMargin, 0);
+}
+
+/// The Key column, and the columns after it in which a group has nothing to say.
+QRect groupTitleRect(const WideRow& row, const ListSection& section, SteadyTime now)
+{
+    QRect title = groupCellText(row, LockColumn::Key);
+    title.setLeft(std::max(title.left(), groupArrowRect(row.rect).right()));
+    title.setRight(row.rect.right() - wideRowMargin);
+    for (const LockColumn column : groupFigureColumns) {
+        const QRect cell = row.cellOf(column);
+        if (!cell.isEmpty() && cell.left() > title.left() && !GroupRows::figure(section, column, now).isEmpty())
+            title.setRight(std::min(title.right(), cell.left() - wideRowMargin));
+    }
+    return title;
+}
+
 void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& model, const ListSection& section)
 {
-    const QRect& rect = row.rect;
-    const QColor& selectedText = row.selectedText;
     const GroupRows& groups = model.groupRows();
     const ThemeColors& colors = currentColors();
-    const auto color = [&selectedText](const QColor& usual) { return selectedText.isValid() ? selectedText : usual; };
+    const auto color = [&row](const QColor& usual) { return row.selectedText.isValid() ? row.selectedText : usual; };
     const GroupTrend* trend = groups.trendOf(section.group);
-    const QRect arrow = groupArrowRect(rect);
-    const QRect name = groupNameRect(row);
-    const int statusLeft = name.right() + 1 + wideRowMargin;
-    const int statusRight = rect.right() - wideRowMargin;
-
-    paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
-    paintWideRowText(painter, name, groups.name(section), color(colors.text), Qt::ElideMiddle);
-
     const bool hasProblem = trend && trend->urgency > Urgency::WorthChecking;
     const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : colors.muted;
-    paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
-        groups.status(section), color(tone), Qt::ElideRight);
-    paintWideRowText(painter, { arrow.topRight(), QPoint(name.left() - wideRowMargin, rect.bottom()) },
-        groups.verdict(section), color(section.worst ? colors.tone(lockTone(*section.worst)) : tone), Qt::ElideRight);
+
+    const QRect arrow = groupArrowRect(row.rect);
+    QRect state = groupCellText(row, LockColumn::State);
+    state.setLeft(std::max(state.left(), arrow.right()));
+    paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
+    paintWideRowText(painter, state, groups.verdict(section),
+        color(section.worst ? colors.tone(lockTone(*section.worst)) : tone), Qt::ElideRight);
+
+    // A long name leaves the count at least a third of the room.
+    const QRect title = groupTitleRect(row, section, model.now());
+    const QString name = groups.name(section);
+    const QString status = groups.status(section);
+    const int gap = 2 * wideRowMargin;
+    const int statusWidth = std::min(painter.fontMetrics().horizontalAdvance(status) + gap, title.width() / 3);
+    const int nameWidth = std::min(painter.fontMetrics().horizontalAdvance(name) + 1, title.width() - statusWidth);
+    paintWideRowText(
+        painter, { title.topLeft(), QSize(nameWidth, title.height()) }, name, color(colors.text), Qt::ElideMiddle);
+    paintWideRowText(painter, title.adjusted(nameWidth + gap, 0, 0, 0), status, color(tone), Qt::ElideRight);
+
+    painter.setPen(color(colors.text));
+    for (const LockColumn column : groupFigureColumns) {
+        const QRect cell = groupCellText(row, column);
+        const QString text = painter.fontMetrics().elidedText(
+            GroupRows::figure(section, column, model.now()), Qt::ElideRight, cell.width());
+        const Qt::Alignment side = column == LockColumn::Owner ? Qt::AlignLeft : Qt::AlignRight;
+        if (!cell.isEmpty())
+            painter.drawText(cell, int(side | Qt::AlignVCenter) | Qt::TextSingleLine, text);
+    }
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
@@ -76,18 +113,6 @@ void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, 
 QRect groupArrowRect(const QRect& row)
 {
     return { row.topLeft(), QSize(wideRowMargin + LockCellDelegate::glyphSpace, row.height()) };
-}
-
-QRect groupNameRect(const WideRow& row)
-{
-    constexpr int narrowestName = 60; // pixels
-    const QRect& rect = row.rect;
-    const auto atPercent = [&rect](int percent) { return rect.left() + rect.width() * percent / 100; };
-
-    const int left
-        = std::max(groupArrowRect(rect).right(), std::min(row.keyCell.left() + wideRowMargin, atPercent(33)));
-    const int right = std::max(left + narrowestName, std::min(row.keyCell.right(), atPercent(50)));
-    return { QPoint(left, rect.top()), QPoint(right, rect.bottom()) };
 }
 
 void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row)

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "table/lockcolumn.h"
+
 #include <QColor>
 #include <QRect>
+
+#include <functional>
 
 class QPainter;
 
@@ -18,12 +22,9 @@ class LockTableModel;
 /// Where and how one row is painted, in the coordinates of the viewport.
 struct WideRow {
     QRect rect {};
-    QRect keyCell {}; ///< the row's part of the Key column
+    std::function<QRect(LockColumn)> cellOf {}; ///< the row's part of a column; empty if that is hidden
     QColor selectedText {}; ///< the text color of a selected row; invalid for any other
 };
-
-/// The part of a group's row that shows its name: the Key column, unless that leaves the status after it no room.
-[[nodiscard]] QRect groupNameRect(const WideRow& row);
 
 /// Paints over the row's background, and paints nothing for the row of a lock.
 void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row);

@@ -97,6 +97,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_anyToken(new QCheckBox(tr("Force-release &even if the holder changes"), this))
     , m_cautions({ new CautionBox(ReleaseCaution::MayBeNoLock, this), new CautionBox(ReleaseCaution::NoWayBack, this) })
     , m_missing(new QLabel(this))
+    , m_missingEntry(mutedLabel({}, this))
     , m_progress(new QProgressBar(this))
     , m_report(new ReportButtons(this))
     , m_tryAgain(new QPushButton(tr("Try aga&in"), this))
@@ -234,8 +235,11 @@ QBoxLayout* ForceReleaseDialog::buildButtons()
     m_tryAgain->setToolTip(tr("Rereads the lock and asks for confirmation before making any changes"));
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);
-    return addParts(
-        new QHBoxLayout, { boxStretch(1), m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel });
+    m_missingEntry->setObjectName(QStringLiteral("missingEntry"));
+    m_missingEntry->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    m_missingEntry->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    return addParts(new QHBoxLayout,
+        { { m_missingEntry, 1 }, m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel });
 }
 
 void ForceReleaseDialog::wire()
@@ -525,11 +529,13 @@ QString ForceReleaseDialog::missing() const
         return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)
         return expected.error->detail;
+    if (m_list && m_tally.unchecked == review().count())
+        return tr("Check the locks to force-release");
     if (m_tally.locks == 0)
         return tr("Nothing to force-release");
     if (m_tally.lacksYes)
         return tr("Acknowledge the warning above first");
-    return {}; // the labels of the fields say what they need
+    return {};
 }
 
 void ForceReleaseDialog::refreshButtons()
@@ -558,6 +564,7 @@ void ForceReleaseDialog::refreshButtons()
     m_handBack->setVisible(review().act().act == LockAct::TakeOver && !review().handBackTargets().isEmpty());
     m_missing->setText(open ? missing() : progressText());
     m_missing->setHidden(m_missing->text().isEmpty());
+    m_missingEntry->setText(open && hasTargets && m_missing->isHidden() ? m_form->missing() : QString());
     // What was sent cannot be called back: closing only looks away, and the result is told in the window.
     m_cancel->setText(open ? tr("&Cancel") : tr("&Close"));
 }

@@ -128,6 +128,7 @@ private:
     QCheckBox* m_anyToken;
     QList<CautionBox*> m_cautions;
     QLabel* m_missing;
+    QLabel* m_missingEntry; ///< beside the button, so that nothing moves while the operator types
     QProgressBar* m_progress;
     ReportButtons* m_report;
     QPushButton* m_tryAgain;

@@ -3,12 +3,11 @@
 
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
-#include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
 #include "operations/typedconfirmation.h"
 
 #include <QDoubleSpinBox>
-#include <QFormLayout>
+#include <QGridLayout>
 #include <QLabel>
 
 namespace lockscope {
@@ -16,67 +15,118 @@ namespace lockscope {
 ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isProduction, QWidget* parent)
     : QWidget(parent)
     , m_challenge(isProduction)
-    , m_form(new QFormLayout(this))
+    , m_grid(new QGridLayout(this))
+    , m_reasonTitle(new QLabel(tr("&Reason (required):"), this))
     , m_reason(new QLineEdit(order.reason, this))
     , m_codeRow(new QWidget(this))
+    , m_codeTitle(new QLabel(tr("Co&nfirm:"), this))
     , m_code(new TypedConfirmation(m_codeRow))
     , m_codeHint(textLabel({}, m_codeRow))
+    , m_ticketTitle(new QLabel(tr("Tic&ket:"), this))
     , m_ticket(new QLineEdit(order.ticket, this))
 {
     m_reason->setPlaceholderText(tr("for example: worker-3 crashed"));
     m_reason->setAccessibleName(tr("Reason"));
+    m_reasonTitle->setBuddy(m_reason);
     m_ticket->setPlaceholderText(tr("optional, for example INC-118"));
     m_ticket->setAccessibleName(tr("Ticket"));
-    m_form->setContentsMargins(0, 0, 0, 0);
-    m_form->addRow(tr("&Reason (required):"), m_reason);
-    addCodeRow();
-    m_form->addRow(tr("Tic&ket:"), m_ticket);
-    if (isBatch) {
-        m_rate = new QDoubleSpinBox(this);
-        m_rate->setAccessibleName(tr("Rate limit in locks per second"));
-        m_rate->setObjectName(QStringLiteral("rateLimit"));
-        m_rate->setRange(0, 1000);
-        m_rate->setDecimals(1);
-        m_rate->setSpecialValueText(tr("no limit"));
-        m_rate->setSuffix(tr(" locks/s"));
-        m_rate->setValue(order.perSecond);
-        m_form->addRow(tr("Rate li&mit:"), m_rate);
-    }
+    m_ticketTitle->setBuddy(m_ticket);
+    buildCode();
+    if (isBatch)
+        buildRate(order.perSecond);
+
+    m_grid->setContentsMargins(0, 0, 0, 0);
+    m_grid->setColumnStretch(1, 1);
+    placeFields(false);
     connect(m_reason, &QLineEdit::textChanged, this, &ReleaseForm::changed);
 }
 
-void ReleaseForm::addCodeRow()
+void ReleaseForm::buildCode()
 {
     constexpr int codeCharacters = 15;
     m_code->setFont(fixedFont());
     m_code->setFixedWidth(m_code->fontMetrics().horizontalAdvance(u'0') * codeCharacters);
     m_codeHint->setObjectName(QStringLiteral("challenge"));
+    m_codeTitle->setBuddy(m_code);
     addParts(flushLayout<QHBoxLayout>(m_codeRow), { m_code, { m_codeHint, 1 } });
-    auto* title = new QLabel(tr("Co&nfirm:"), this);
-    title->setBuddy(m_code);
-    m_form->addRow(title, m_codeRow);
     connect(m_code, &QLineEdit::textChanged, this, &ReleaseForm::changed);
+}
+
+void ReleaseForm::buildRate(double perSecond)
+{
+    m_rate = new QDoubleSpinBox(this);
+    m_rate->setAccessibleName(tr("Rate limit in locks per second"));
+    m_rate->setObjectName(QStringLiteral("rateLimit"));
+    m_rate->setRange(0, 1000);
+    m_rate->setDecimals(1);
+    m_rate->setSpecialValueText(tr("no limit"));
+    m_rate->setSuffix(tr(" locks/s"));
+    m_rate->setValue(perSecond);
+    m_rateTitle = new QLabel(tr("Rate li&mit:"), this);
+    m_rateTitle->setBuddy(m_rate);
+    m_codeHint->setWordWrap(false);
+}
+
+void ReleaseForm::placeFields(bool areTitlesAbove)
+{
+    m_areTitlesAbove = areTitlesAbove;
+    int row = 0;
+    const auto place = [&](QWidget* title, QWidget* field, int columns) {
+        m_grid->removeWidget(title);
+        m_grid->removeWidget(field);
+        m_grid->addWidget(title, areTitlesAbove ? row++ : row, 0, 1, areTitlesAbove ? 2 : 1);
+        m_grid->addWidget(field, row++, areTitlesAbove ? 0 : 1, 1, areTitlesAbove ? 2 : columns);
+    };
+
+    place(m_reasonTitle, m_reason, 1);
+    if (!m_rate) {
+        place(m_codeTitle, m_codeRow, 1);
+        place(m_ticketTitle, m_ticket, 1);
+        return;
+    }
+
+    // The count comes and goes with the check boxes. Beside the reason, it moves neither the list nor the buttons.
+    m_grid->addWidget(m_codeTitle, 0, 2);
+    m_grid->addWidget(m_codeRow, 0, 3);
+    place(m_ticketTitle, m_ticket, 3);
+    place(m_rateTitle, m_rate, 3);
 }
 
 void ReleaseForm::follow(const ReleaseReview& review, const ReleaseTally& tally)
 {
     m_challenge.follow(review, tally, !m_code->text().isEmpty());
     const ReleaseChallenge::Kind kind = m_challenge.kind();
-    showFormRow(m_form, m_codeRow, kind != ReleaseChallenge::Kind::None);
-
     const QString hint
         = kind == ReleaseChallenge::Kind::Count ? tr("Type the count: %1") : tr("Type this part of the key: %1");
     m_codeHint->setText(hint.arg(m_challenge.answer()));
     m_code->setAccessibleName(m_codeHint->text());
+
+    m_codeTitle->setVisible(kind != ReleaseChallenge::Kind::None);
+    m_codeRow->setVisible(kind != ReleaseChallenge::Kind::None);
 }
 
 void ReleaseForm::setExpanded(bool isExpanded)
 {
-    // With all options, or a list of locks, a low screen has no room for labels above their fields.
-    m_form->setRowWrapPolicy(isExpanded || m_rate ? QFormLayout::DontWrapRows : QFormLayout::WrapAllRows);
-    showFormRow(m_form, m_ticket, isExpanded || !m_ticket->text().isEmpty());
-    if (m_rate)
-        showFormRow(m_form, m_rate, isExpanded);
+    // With all options, or a list of locks, a low screen has no room for titles above their fields.
+    if (const bool areTitlesAbove = !isExpanded && !m_rate; areTitlesAbove != m_areTitlesAbove)
+        placeFields(areTitlesAbove);
+
+    const bool showsTicket = isExpanded || !m_ticket->text().isEmpty();
+    m_ticketTitle->setVisible(showsTicket);
+    m_ticket->setVisible(showsTicket);
+    if (m_rate) {
+        m_rateTitle->setVisible(isExpanded);
+        m_rate->setVisible(isExpanded);
+    }
+}
+
+QString ReleaseForm::missing() const
+{
+    if (m_reason->text().trimmed().isEmpty())
+        return tr("Type a reason.");
+    if (isConfirmed())
+        return {};
+    return m_challenge.kind() == ReleaseChallenge::Kind::Count ? tr("Type the count.") : tr("Type part of the key.");
 }
 
 void ReleaseForm::clearCode() { m_code->clear(); }

@@ -7,7 +7,7 @@
 #include <QWidget>
 
 class QDoubleSpinBox;
-class QFormLayout;
+class QGridLayout;
 class QLabel;
 class QLineEdit;
 
@@ -30,21 +30,30 @@ public:
 
     [[nodiscard]] LockRelease::Order order() const;
     [[nodiscard]] bool isConfirmed() const; ///< the challenge is answered, or there is none
+    /// What the operator must still type, as a short sentence; empty if nothing.
+    [[nodiscard]] QString missing() const;
 
 Q_SIGNALS:
     void changed(); ///< the reason or the code
 
 private:
-    void addCodeRow();
+    void buildCode();
+    void buildRate(double perSecond);
+    void placeFields(bool areTitlesAbove);
 
     ReleaseChallenge m_challenge;
-    QFormLayout* m_form;
+    QGridLayout* m_grid;
+    QLabel* m_reasonTitle;
     QLineEdit* m_reason;
     QWidget* m_codeRow;
+    QLabel* m_codeTitle;
     QLineEdit* m_code;
     QLabel* m_codeHint;
+    QLabel* m_ticketTitle;
     QLineEdit* m_ticket;
+    QLabel* m_rateTitle = nullptr;
     QDoubleSpinBox* m_rate = nullptr; ///< only for a batch
+    bool m_areTitlesAbove = false;
 };
 
 } // namespace lockscope

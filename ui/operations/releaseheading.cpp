@@ -55,9 +55,8 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, b
 
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
 {
-    QStringList parts { holderCountsText(review.holders()) };
-    if (tally.unchecked > 0)
-        parts += ReleaseHeading::tr("%Ln locks are unchecked", nullptr, int(tally.unchecked));
+    QStringList parts { ReleaseHeading::tr("Checked: %L1 of %Ln locks", nullptr, int(review.count()))
+                            .arg(review.count() - tally.unchecked) };
     if (tally.changed > 0)
         parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(tally.changed));
     return parts.join(QStringLiteral(" · "));
@@ -170,19 +169,19 @@ void ReleaseHeading::refreshWarning(const ReleaseReview& review, const ReleaseTa
     const bool isBatch = review.count() > 1;
     // The evidence is about the selected holder, and says nothing about its successor.
     const bool mayHitSuccessor = review.anyToken() || (!isBatch && tally.changed > 0);
-    HolderState state = review.holderStateAt(tally.riskiest);
+    Liveness state = review.holderStateAt(tally.riskiest);
     if (mayHitSuccessor)
-        state = HolderState::Unknown;
+        state = Liveness::Unknown;
 
     QString text = holderWarning(state, isBatch);
     if (isBatch && tally.unchecked == review.count())
-        text = tr("No lock is checked. Live or connected holders, leaders and possible locks start unchecked.");
+        text = tr("No lock is checked. Holders that may still run, leaders and possible locks start unchecked.");
     if (m_isProduction)
         text = tr("PRODUCTION. %1").arg(text);
 
-    const Tone tone = m_isProduction || state == HolderState::Live ? Tone::Danger
-        : state == HolderState::Dead                               ? Tone::Info
-                                                                   : Tone::Warning;
+    const Tone tone = m_isProduction || state == Liveness::Alive ? Tone::Danger
+        : state == Liveness::Gone                                ? Tone::Info
+                                                                 : Tone::Warning;
     if (text != m_warning->text() || tone != m_warning->tone())
         m_warning->showMessage(tone, text);
 }

@@ -4,6 +4,7 @@
 #include "common/style/characterwidth.h"
 
 #include <QHeaderView>
+#include <QScrollBar>
 
 namespace lockscope {
 
@@ -27,8 +28,8 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     // Widths that follow the contents would measure every row at each change.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
-    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Token, 20), std::pair(Holder, 11),
-             std::pair(Remaining, 11), std::pair(Waiting, 9), std::pair(State, 26) })
+    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Holder, 9), std::pair(Token, 38),
+             std::pair(Remaining, 11), std::pair(Waiting, 8), std::pair(State, 23) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
     setColumnHidden(Database, !review.at(0).namesDatabase);
 
@@ -39,6 +40,32 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     setCurrentIndex(isShort ? m_model->indexOfLock(0) : m_model->index(0, 0));
     setMinimumHeight(header()->sizeHint().height() + fewestReleaseRows * sizeHintForRow(0) + 2 * frameWidth());
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ReleaseList::currentLockChanged);
+    connect(m_model, &QAbstractItemModel::modelAboutToBeReset, this, &ReleaseList::keepPlace);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &ReleaseList::restorePlace);
+}
+
+void ReleaseList::keepPlace()
+{
+    m_expandedLocks.clear();
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        if (const QModelIndex holder = m_model->index(row, 0); isExpanded(holder))
+            m_expandedLocks += m_model->locksAt(holder).constFirst();
+    }
+    m_currentLock = m_model->locksAt(currentIndex()).value(0, -1);
+    m_isHolderCurrent = !currentIndex().parent().isValid();
+    m_scrolled = verticalScrollBar()->value();
+}
+
+void ReleaseList::restorePlace()
+{
+    for (const qsizetype lock : std::as_const(m_expandedLocks))
+        expand(m_model->indexOfLock(lock).parent());
+    if (m_currentLock >= 0) {
+        const QModelIndex lock = m_model->indexOfLock(m_currentLock);
+        setCurrentIndex(m_isHolderCurrent ? lock.parent() : lock);
+    }
+    executeDelayedItemsLayout();
+    verticalScrollBar()->setValue(m_scrolled);
 }
 
 void ReleaseList::refresh(Milliseconds validity)

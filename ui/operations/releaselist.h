@@ -24,7 +24,15 @@ Q_SIGNALS:
     void currentLockChanged();
 
 private:
+    void keepPlace();
+    void restorePlace();
+
     ReleaseListModel* m_model;
+    // While the locks are regrouped. A holder's row is known by its first lock.
+    QList<qsizetype> m_expandedLocks;
+    qsizetype m_currentLock = -1;
+    bool m_isHolderCurrent = false;
+    int m_scrolled = 0;
 };
 
 } // namespace lockscope

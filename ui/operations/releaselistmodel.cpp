@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaselistmodel.h"
 
+#include "assessment/holdertext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
@@ -48,8 +49,12 @@ QString uncheckedText(ReleaseRisk risk)
     switch (risk) {
     case ReleaseRisk::LiveHolder:
         return ReleaseListModel::tr("skipped: live holder");
-    case ReleaseRisk::ConnectedName:
+    case ReleaseRisk::Connected:
         return ReleaseListModel::tr("skipped: may be connected");
+    case ReleaseRisk::PausedRenewals:
+        return ReleaseListModel::tr("skipped: may have paused");
+    case ReleaseRisk::NotStopped:
+        return ReleaseListModel::tr("skipped: may be running");
     case ReleaseRisk::Leader:
         return ReleaseListModel::tr("skipped: leader");
     case ReleaseRisk::PossibleLock:
@@ -118,11 +123,11 @@ QString candidateWaitersText(const ReleaseCandidate& candidate, SteadyTime now)
     return waiters < 0 ? QString() : QString::number(waiters);
 }
 
-QVariant holderStateCell(HolderState state, int role)
+QVariant holderStateCell(Liveness state, int role)
 {
-    if (role == Qt::ForegroundRole && state == HolderState::Live)
-        return currentColors().tone(Tone::Danger);
-    return role == Qt::DisplayRole ? QVariant(holderStateWord(state)) : QVariant();
+    if (role == Qt::ForegroundRole && (state == Liveness::Gone || state == Liveness::Silent))
+        return currentColors().tone(Tone::Warning);
+    return role == Qt::DisplayRole ? QVariant(livenessWord(state)) : QVariant();
 }
 
 } // namespace
@@ -131,6 +136,7 @@ ReleaseListModel::ReleaseListModel(const ReleaseReview& review, const NextHolder
     : QAbstractItemModel(parent)
     , m_review(review)
     , m_names(names)
+    , m_groups(review.holders().groups())
 {
 }
 
@@ -138,6 +144,15 @@ void ReleaseListModel::refresh(Milliseconds validity)
 {
     m_validity = validity;
     m_progressTexts.clear();
+
+    const QList<HolderGroup>& groups = m_review.holders().groups();
+    const bool hasSameRows = std::ranges::equal(m_groups, groups, {}, &HolderGroup::locks, &HolderGroup::locks);
+    if (!hasSameRows)
+        beginResetModel();
+    m_groups = groups;
+    if (!hasSameRows)
+        endResetModel();
+
     const SteadyTime now = SystemClock::instance().now();
     for (qsizetype i = 0; i < m_review.count() && !m_knowsWaiters; ++i)
         m_knowsWaiters = m_review.at(i).found.exists && !candidateWaitersText(m_review.at(i), now).isEmpty();
@@ -157,26 +172,25 @@ QModelIndex ReleaseListModel::parent(const QModelIndex& child) const
 
 int ReleaseListModel::rowCount(const QModelIndex& parent) const
 {
-    const QList<HolderGroup>& groups = m_review.holders().groups();
     if (!parent.isValid())
-        return int(groups.size());
-    return parent.internalId() == 0 && parent.column() == 0 ? int(groups.at(parent.row()).locks.size()) : 0;
+        return int(m_groups.size());
+    return parent.internalId() == 0 && parent.column() == 0 ? int(m_groups.at(parent.row()).locks.size()) : 0;
 }
 
 QModelIndex ReleaseListModel::indexOfLock(qsizetype lock, Column column) const
 {
-    const qsizetype group = m_review.holders().groupAt(lock);
-    return index(int(m_review.holders().groups().at(group).locks.indexOf(lock)), column, index(int(group), 0));
+    const auto group
+        = std::ranges::find_if(m_groups, [lock](const HolderGroup& one) { return one.locks.contains(lock); });
+    return index(int(group->locks.indexOf(lock)), column, index(int(group - m_groups.begin()), 0));
 }
 
 QList<qsizetype> ReleaseListModel::locksAt(const QModelIndex& index) const
 {
-    const QList<HolderGroup>& groups = m_review.holders().groups();
     if (!index.isValid())
         return {};
     if (index.internalId() == 0)
-        return groups.at(index.row()).locks;
-    return { groups.at(index.parent().row()).locks.at(index.row()) };
+        return m_groups.at(index.row()).locks;
+    return { m_groups.at(index.parent().row()).locks.at(index.row()) };
 }
 
 QVariant ReleaseListModel::data(const QModelIndex& index, int role) const
@@ -184,14 +198,16 @@ QVariant ReleaseListModel::data(const QModelIndex& index, int role) const
     if (!index.isValid())
         return {};
     if (index.internalId() == 0)
-        return holderData(m_review.holders().groups().at(index.row()), Column(index.column()), role);
+        return holderData(m_groups.at(index.row()), Column(index.column()), role);
     return lockData(locksAt(index).constFirst(), Column(index.column()), role);
 }
 
 QVariant ReleaseListModel::holderData(const HolderGroup& group, Column column, int role) const
 {
     if (column == Holder)
-        return holderStateCell(group.state(), role);
+        return holderStateCell(group.state, role);
+    if (column == Token && (role == Qt::DisplayRole || role == Qt::ToolTipRole))
+        return role == Qt::DisplayRole ? group.evidence : plainTip(group.evidence);
     if (column == State && role == Qt::DisplayRole)
         return holderProgressText(group);
     if (column == State && role == Qt::ToolTipRole)
@@ -207,7 +223,7 @@ QVariant ReleaseListModel::holderData(const HolderGroup& group, Column column, i
     if (role != Qt::DisplayRole)
         return {};
     const QByteArray known = group.name.isEmpty() ? group.process.mid(processKeyPrefix.size()) : group.name.toUtf8();
-    const QString name = known.isEmpty() ? tr("Unidentified holders") : displayText(known, maximumListedKey);
+    const QString name = known.isEmpty() ? tr("Not identified") : displayText(known, maximumListedKey);
     return tr("%1 (%Ln locks)", nullptr, int(group.locks.size())).arg(name);
 }
 
@@ -283,8 +299,8 @@ QVariant ReleaseListModel::headerData(int section, Qt::Orientation orientation, 
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return QStringList { tr("Holder and key"), tr("DB"), tr("Token"), tr("Holder"), tr("TTL"), tr("Waiting"),
-        tr("State") }
+    return QStringList { tr("Holder and key"), tr("DB"), tr("State"), tr("Evidence and token"), tr("TTL"),
+        tr("Waiting"), tr("Status") }
         .value(section);
 }
 

@@ -14,13 +14,14 @@ class NextHolders;
 class ReleaseListModel final : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Column : quint8 { Name, Database, Token, Holder, Remaining, Waiting, State };
+    enum Column : quint8 { Name, Database, Holder, Token, Remaining, Waiting, State };
     static constexpr int columns = State + 1;
 
     /// `review` is grouped by holder. It and `names`, which may be null, outlive the model.
     ReleaseListModel(const ReleaseReview& review, const NextHolders* names, QObject* parent);
 
-    /// Call after the review has changed. `validity` is from readValidity().
+    /// Call after the review has changed. Resets the model if a lock has moved to another row. `validity` is from
+    /// readValidity().
     void refresh(Milliseconds validity);
     void setEditable(bool isEditable) { m_isEditable = isEditable; }
     [[nodiscard]] bool knowsWaiters() const { return m_knowsWaiters; }
@@ -48,6 +49,7 @@ private:
 
     const ReleaseReview& m_review;
     const NextHolders* m_names;
+    QList<HolderGroup> m_groups; ///< as of the last refresh()
     Milliseconds m_validity = usualReadValidity;
     mutable QHash<qsizetype, QString> m_progressTexts; ///< by the first lock of a group, until the next refresh()
     bool m_isEditable = true;

@@ -188,35 +188,19 @@ QList<ForceReleaseResult> checkedOutcomes(const ReleaseReview& review)
     return outcomes;
 }
 
-QString holderStateWord(HolderState state)
-{
-    if (state == HolderState::Unknown)
-        return ReleaseWords::tr("unknown");
-    return state == HolderState::Dead ? ReleaseWords::tr("dead") : ReleaseWords::tr("alive");
-}
-
-QString holderCountsText(const BatchHolders& holders)
-{
-    QStringList parts;
-    for (const HolderState state : holderStates) {
-        const HolderCount count = holders.count(state);
-        const QString locks
-            = count.holders == 0 ? QString() : ReleaseWords::tr(" (%Ln locks)", nullptr, int(count.locks));
-        parts += QStringLiteral("%L1 %2%3").arg(count.holders).arg(holderStateWord(state), locks);
-    }
-    return ReleaseWords::tr("Holders: %1").arg(parts.join(QStringLiteral(", ")));
-}
-
-QString holderWarning(HolderState state, bool isBatch)
+QString holderWarning(Liveness state, bool isBatch)
 {
     switch (state) {
-    case HolderState::Dead:
+    case Liveness::Gone:
         return isBatch ? ReleaseWords::tr("The holders of the checked locks appear to have stopped.")
                        : ReleaseWords::tr("The holder appears to have stopped.");
-    case HolderState::Live:
+    case Liveness::Silent:
+        return isBatch ? ReleaseWords::tr("Silent holders may still be running, and are not notified.")
+                       : ReleaseWords::tr("The holder may still be running.");
+    case Liveness::Alive:
         return isBatch ? ReleaseWords::tr("Some checked locks have live holders, which will keep running.")
                        : ReleaseWords::tr("The holder is alive and will keep running.");
-    case HolderState::Unknown:
+    case Liveness::Unknown:
         break;
     }
     return isBatch ? ReleaseWords::tr("Holders in an unknown state may still be running, and are not notified.")

@@ -21,12 +21,8 @@ namespace lockscope {
 /// The outcomes of all locks that were sent, and of the checked locks that were skipped.
 [[nodiscard]] QList<ForceReleaseResult> checkedOutcomes(const ReleaseReview& review);
 
-/// `dead`, `unknown`, `alive`
-[[nodiscard]] QString holderStateWord(HolderState state);
-/// `Holders: 1 dead (200 locks), 0 unknown, 2 alive (3 locks)`
-[[nodiscard]] QString holderCountsText(const BatchHolders& holders);
 /// What a release means for a holder in this state. In a batch, `state` is the worst of the checked locks.
-[[nodiscard]] QString holderWarning(HolderState state, bool isBatch);
+[[nodiscard]] QString holderWarning(Liveness state, bool isBatch);
 
 /// For a released lock: who acquired it next, or what happens to its row.
 [[nodiscard]] QString afterReleaseText(const ForceReleaseResult& result);

@@ -218,7 +218,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(activity, &ActivityControl::summed, m_monitor, &MonitorControl::setActivity);
     auto* page = new LocksPage(context,
         { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), details()->takeHeading(),
-            m_story->results(), rows->menu(), rows->normalAction(), activity->pane() });
+            m_table->holderHint(), m_story->results(), rows->menu(), rows->normalAction(), activity->pane() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);

@@ -175,6 +175,7 @@ void LocksPage::buildSplitters()
     auto* column = flushLayout<QVBoxLayout>(locks, 0);
     column->addWidget(m_parts.table, 1);
     column->addWidget(m_parts.filter->remarks()); // below the rows, so that it does not move them
+    column->addWidget(m_parts.holderHint);
     column->addWidget(m_parts.matches);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 

@@ -32,6 +32,7 @@ public:
         QTableView* table;
         QWidget* details;
         QWidget* verdict; ///< the heading of the details
+        QWidget* holderHint;
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned
         QAction* normalAction; ///< not owned

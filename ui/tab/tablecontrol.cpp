@@ -5,9 +5,12 @@
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "common/style/motion.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/search/filtersearch.h"
 #include "locks/status/health.h"
@@ -30,6 +33,7 @@
 #include <QScrollBar>
 #include <QToolButton>
 
+#include <QLabel>
 #include <algorithm>
 #include <array>
 
@@ -53,9 +57,11 @@ TableControl::TableControl(const WindowContext& context)
     , m_filterBar(new FilterBar(m_view, context.window))
     , m_viewsMenu(new ViewsMenu(m_savedViews, context.registry.action(ActionId::SaveView), context.window))
     , m_markMenu(new QMenu(tr("&Mark as"), context.window))
+    , m_holderHint(mutedLabel(tr("No holder is known. Diagnose may find them."), context.window))
 {
     m_view->setAccessibleName(tr("Locks"));
     buildOffers();
+    wireHolderHint();
     wireFilter();
     wireViews();
     wireLooks();
@@ -102,6 +108,22 @@ void TableControl::buildOffers()
     layout->addStretch(2);
     layout->addSpacing(linesOfEmptyText * m_view->fontMetrics().height());
     addParts(layout, { row, boxStretch(3) });
+}
+
+void TableControl::wireHolderHint()
+{
+    m_holderHint->setObjectName(QStringLiteral("holderHint"));
+    m_holderHint->setContentsMargins(paneMargin, tightMargin, paneMargin, tightMargin);
+    connect(&m_session.trace(), &SessionTrace::refusalChanged, this, &TableControl::showHolderHint);
+    connect(&m_session.trace().flow(), &TraceFlow::changed, this, &TableControl::showHolderHint);
+}
+
+void TableControl::showHolderHint()
+{
+    const SessionTrace& trace = m_session.trace();
+    const bool wasDiagnosed = trace.flow().step() == TraceFlow::Step::Running || trace.flow().report();
+    const bool mayDiagnose = trace.refusal().isEmpty() && !wasDiagnosed && !m_session.past();
+    m_holderHint->setVisible(mayDiagnose && m_model->lacksHolders() && m_model->totalCount() > 0);
 }
 
 void TableControl::wireFilter()
@@ -383,6 +405,7 @@ void TableControl::refresh()
     m_view->setFamilyRedundant(!m_model->hasSeveralFamilies());
     showCounts();
     showEmptyText();
+    showHolderHint();
 }
 
 void TableControl::showCounts()

@@ -7,6 +7,7 @@
 #include "locktable/savedviews.h"
 #include "tab/windowcontext.h"
 
+class QLabel;
 class QMenu;
 class QToolButton;
 
@@ -29,6 +30,7 @@ public:
     // Widgets for the window to place.
     [[nodiscard]] LockTableView* view() const { return m_view; }
     [[nodiscard]] FilterBar* filterBar() const { return m_filterBar; }
+    [[nodiscard]] QLabel* holderHint() const { return m_holderHint; } ///< hidden unless it applies
     [[nodiscard]] ViewsMenu* viewsMenu() const { return m_viewsMenu; }
     [[nodiscard]] QMenu* markMenu() const { return m_markMenu; } ///< what an operator says of the selected keys
     [[nodiscard]] LockTableModel* model() const { return m_model; }
@@ -54,6 +56,7 @@ Q_SIGNALS:
 
 private:
     void buildOffers();
+    void wireHolderHint();
     void wireFilter();
     void wireViews();
     void wireLooks();
@@ -69,6 +72,7 @@ private:
     void refresh();
     void showCounts();
     void showEmptyText();
+    void showHolderHint();
 
     const WindowContext m_context;
     const Session& m_session;
@@ -78,6 +82,7 @@ private:
     FilterBar* m_filterBar;
     ViewsMenu* m_viewsMenu;
     QMenu* m_markMenu;
+    QLabel* m_holderHint;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
     QString m_user;
     std::optional<QByteArray> m_searchedKey; // of the selected row, if the search has selected it

@@ -18,8 +18,7 @@ constexpr int longestReleaseTraceKey = 60;
 /// The table's record of the hold that the server has just confirmed; null if there is none.
 const LockRecord* latestOfCandidate(const SessionTrace& trace, const ReleaseCandidate& candidate)
 {
-    return candidate.excluded || candidate.look != ReleaseCandidate::Look::Same ? nullptr
-                                                                                : trace.latest(candidate.seen);
+    return candidate.look == ReleaseCandidate::Look::Same ? trace.latest(candidate.seen) : nullptr;
 }
 
 } // namespace
@@ -56,7 +55,7 @@ void ReleaseTrace::refresh()
     QStringList holders;
     const qsizetype count = review.count() > 1 && !review.finished() ? review.count() : 0;
     for (qsizetype i = 0; i < count; ++i) {
-        const LockRecord* hold = latestOfCandidate(m_trace, review.at(i));
+        const LockRecord* hold = review.at(i).excluded ? nullptr : latestOfCandidate(m_trace, review.at(i));
         const bool isTraced = hold && hold->extras->evidence && !hold->extras->evidence->holders.isEmpty();
         if (isTraced && assess(*hold, SystemClock::instance().now()).liveness == Liveness::Alive)
             holders += tr("%1 holds %2 and is alive.")

@@ -47,6 +47,8 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
         .text = waiterNamesText(hold),
         .topic = EvidenceTopic::WaiterNames };
     lines += sentenceEvidence(sharedAddressText(lock), false);
+    if (!lock.extras->earlierHosts.isEmpty() && holderName(lock).isEmpty() && !hold.verdict.holdsData)
+        lines += { CardWords::tr("Before"), CardWords::tr("held by %1").arg(lock.extras->earlierHosts), true };
     return lines;
 }
 
@@ -108,10 +110,9 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
     if (context.disclosure == Disclosure::Tokens)
         lines += { CardWords::tr("Deadline"), storedDeadlineText(lock) };
     if (verdict.renewalInterval.count() > 0) {
-        const QString every
-            = verdict.haveRenewalsStopped ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");
-        lines += { CardWords::tr("Renewals"), every.arg(durationText(verdict.renewalInterval)),
-            verdict.haveRenewalsStopped };
+        const bool areMissing = verdict.haveRenewalsStopped || verdict.haveRenewalsPaused;
+        const QString every = areMissing ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");
+        lines += { CardWords::tr("Renewals"), every.arg(durationText(verdict.renewalInterval)), areMissing };
     }
     if (lock.family != FamilyId::None)
         lines += { CardWords::tr("Library"), FamilyRegistry::instance().name(lock.family) };

@@ -42,8 +42,11 @@ LockVerdict lockVerdictOf(const LockRecord& lock)
         return { CardWords::tr("possible lock"), CardTone::Muted };
 
     const std::vector<Suspicion> suspicions = stuckScore(lock) > 0 ? suspicionsOf(lock) : std::vector<Suspicion>();
-    if (suspicions.empty())
-        return { CardWords::tr("held"), CardTone::Plain };
+    if (suspicions.empty()) {
+        const bool isSilent
+            = mayHaveProblem(lock) && (lock.extras->rhythm || lock.extras->evidence) && assess(lock).haveRenewalsPaused;
+        return { isSilent ? CardWords::tr("silent") : CardWords::tr("held"), CardTone::Plain };
+    }
 
     // A long hold is the evidence for "abandoned", and must not read as a second verdict beside it.
     const SuspicionKind kind = suspicions.front().kind;

@@ -271,7 +271,7 @@ Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
     const Milliseconds earlier
         = std::max(evidence.longestHold, Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0));
     // Nothing ends a stuck hold without a TTL, so only holds that were seen from their start excuse one.
-    if (!lock.hasDeadline() && group.summary.holdMaxMs > 0)
+    if (!lock.hasDeadline() && group.summary.holdMaxMs > 0 && group.summary.overwritten == 0)
         return std::max(earlier, Milliseconds(group.summary.holdMaxMs));
     return std::max(
         { earlier, evidence.longestHoldOfGroup, Milliseconds(group.watched ? group.watched->longestReleasedMs : 0) });
@@ -328,6 +328,8 @@ Milliseconds youngestOpenHold(const LockRecord& lock)
 /// the lease is left, but it is no sign of progress either.
 bool haveRenewalsPaused(const LockRecord& lock, const HoldFacts& facts)
 {
+    if (facts.haveRenewalsPaused)
+        return true;
     if (facts.liveness != Liveness::Unknown || !facts.mayStillRenew() || !facts.wasRenewed || facts.isLastSignEstimated
         || !lock.hasDeadline() || isHeartbeat(lock))
         return false;
@@ -511,6 +513,48 @@ std::optional<Lead> leadOfRefusingHold(const GroupCase& group, const LockRecord&
         .isAgeProven = facts.isAgeProven };
 }
 
+/// Whether a trace saw the key refuse clients for much of the observation, and saw no hold end but by being
+/// overwritten.
+bool servesNobody(const GroupCase& group, const TracedLock& key, const ProblemReport& report)
+{
+    const bool refuses = key.failedAttempts >= threshold::blockingRefusals && !key.onlyChecked
+        && fillsObservation(Milliseconds(key.refusalSpanMs), report);
+    const bool hasChangedHands = key.releases + key.expiries > 0 || key.acquisitions > key.overwritten + 1;
+    const bool isReleasedSince
+        = group.watched && !group.watched->hasOtherKeys && group.watched->lastReleasedMs > key.lastRefusalMs;
+    const bool isMutex = group.summary.role == LockRole::Mutex && !key.holdsData && !key.isUsedAsThrottle;
+    return isMutex && refuses && !hasChangedHands && !isReleasedSince;
+}
+
+/// Whatever resets the hold also resets the evidence of the rules, so this lead rests on the key's refusals.
+std::optional<Lead> leadOfUnservedKey(const GroupCase& group, const TracedLock& key, const ProblemReport& report)
+{
+    const auto held = std::ranges::find(group.holds, key.key, &LockRecord::key);
+    if (held == group.holds.end() || !servesNobody(group, key, report))
+        return {};
+
+    const LockRecord& lock = **held;
+    const HoldFacts facts = holdFactsOf(lock, report.takenAt);
+    const rules::Hold hold { lock, facts, roleOf(lock), report.takenAt };
+    const Milliseconds usual = std::max(usualHoldOfCase(group, lock), hold.role.usualHold);
+    const bool isOneHold = key.overwritten == 0;
+    const bool isUsual = Milliseconds(key.refusalSpanMs) <= threshold::unusualHoldFactor * usual
+        || (isOneHold && hold.length() == HoldLength::LikePeers);
+    // Some leaders renew by writing a new time.
+    const bool isRenewed = (facts.wasRenewed && facts.mayStillRenew()) || (!isOneHold && isLeaderName(key.key));
+    const bool fitsRole
+        = rules::isTakenOver(lock) || (hold.role.usualHold > 0ms && isOneHold && rules::isLongHoldNormal(hold));
+    if (isUsual || isRenewed || fitsRole)
+        return {};
+
+    return Lead { .cause = LeadCause::NobodyServed,
+        .count = 1,
+        .total = key.failedAttempts,
+        .durationMs = key.refusalSpanMs,
+        .usualMs = usual.count(),
+        .ttlMs = lock.hasDeadline() ? lock.remaining(report.takenAt).count() : -1 };
+}
+
 /// The rules need a long hold. If the observation ends before that, a key that keeps its clients out is still not known
 /// to work.
 MaybeDoubt refusalDoubt(const GroupCase& group, const ProblemReport& report)
@@ -542,6 +586,11 @@ MaybeDoubt refusalDoubt(const GroupCase& group, const ProblemReport& report)
                 .durationMs = key->observedMs,
                 .ttlMs = key->ttlMs.value_or(-1) },
             key->key);
+    }
+
+    for (const TracedLock* key : group.tracedLocks) {
+        if (const std::optional<Lead> lead = leadOfUnservedKey(group, *key, report))
+            add(*lead, key->key);
     }
     return doubt;
 }

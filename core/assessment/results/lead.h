@@ -39,6 +39,7 @@ enum class LeadCause : quint8 {
     Overdue,
     RenewalOverdue,
     RefusingHold,
+    NobodyServed,
     SilentHold,
     PossibleLock,
     ManySilentHolds,

@@ -206,8 +206,21 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
     return facts.join(u' ');
 }
 
+LeadText nobodyServedLeadText(const Lead& lead)
+{
+    return { {},
+        LeadWords::tr(
+            "%n attempts were refused within %1, and the lock was never released.", nullptr, pluralCount(lead.total))
+            .arg(leadSpan(lead.durationMs)),
+        LeadWords::tr("One long job may hold the lock, and keep it by writing a new value."),
+        LeadWords::tr("Check whether the holder is running and making progress.") };
+}
+
 LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
 {
+    if (lead.cause == LeadCause::NobodyServed)
+        return nobodyServedLeadText(lead);
+
     LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
         LeadWords::tr("Check whether that job is running.") };
     if (lead.cause == LeadCause::PossibleLock) {

@@ -28,7 +28,7 @@ std::optional<SignFinding> renewedWithoutConnection(const LockRecord& record)
 
 std::optional<SignFinding> connectionGone(const LockRecord& record)
 {
-    if (!hasClosedConnection(record) || isRenewedSinceClosing(record))
+    if (!hasClosedConnection(record) || isRenewedSinceClosing(record) || record.extras->doubts->hasOutlivedConnection)
         return {};
     return SignFinding { threshold::closedConnectionScore };
 }

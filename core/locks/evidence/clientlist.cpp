@@ -73,6 +73,14 @@ ClientTie hostTie(QByteArrayView name, const HolderTraits& holder)
 
 } // namespace
 
+bool ServerClient::isPaused() const
+{
+    // None of these commands blocks by itself.
+    return isBlocked
+        && (command.startsWith("eval") || command.startsWith("fcall") || command.contains("expire")
+            || command.contains("set") || command == "getex" || command == "exec");
+}
+
 std::vector<ServerClient> parseClientList(QByteArrayView list)
 {
     std::vector<ServerClient> clients;
@@ -92,6 +100,8 @@ std::vector<ServerClient> parseClientList(QByteArrayView list)
                 client.id = field.sliced(3).toLongLong();
             else if (field.startsWith("cmd="))
                 client.command = field.sliced(4).toByteArray();
+            else if (field.startsWith("flags="))
+                client.isBlocked = field.sliced(6).contains('b');
             else if (field.startsWith("age="))
                 client.ageSeconds = field.sliced(4).toLongLong();
             else if (field.startsWith("idle="))

@@ -18,6 +18,10 @@ struct ServerClient {
     QByteArray command {}; ///< the last one
     qint64 ageSeconds = -1;
     qint64 idleSeconds = -1;
+    bool isBlocked = false;
+
+    /// Whether CLIENT PAUSE holds up a command that can renew a lock. Few servers report a pause in INFO.
+    [[nodiscard]] bool isPaused() const;
 
     friend bool operator==(const ServerClient&, const ServerClient&) = default;
 };

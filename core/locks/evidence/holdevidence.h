@@ -38,6 +38,9 @@ struct HoldEvidence {
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
     bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`
     bool wasRenewed = false; ///< false if the holder only checked its ownership
+    // Each of these two applies only while the holder has given no later sign.
+    SteadyTime silentAfter = unknownTime; ///< the renewal after which the holder missed too many; see silenceOf()
+    SteadyTime commonStopAt = unknownTime; ///< the last renewal of the locks that stopped together; see CommonStops
     /// When the process that the token names last acquired another lock. The thread of this hold may still have ended.
     SteadyTime ownerSeenAt = unknownTime;
     /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.

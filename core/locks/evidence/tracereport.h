@@ -53,6 +53,11 @@ struct TracedHolder {
     qint64 lastRenewedMs = 0; ///< 0 if no renewal was observed
     std::optional<bool> isConnected; ///< by CLIENT LIST. A closed pooled connection does not prove a dead holder.
     qint64 renewalIntervalMs = 0; ///< the usual time between its renewals; 0 if unknown
+    qint64 closedMs = 0; ///< when CLIENT LIST first lacked the connection; 0 if unknown
+    qint64 closedWithinMs = 0; ///< how much earlier than that the connection may have closed
+    SteadyTime closedAt = SteadyTime::min(); ///< `closedMs` on the local clock; set only in a hold's evidence
+    bool mayHaveTimedOut = false; ///< the server's idle timeout can have closed the connection
+    bool hasOutlivedConnection = false; ///< the holder has renewed this hold after one of its connections had closed
 };
 
 struct TracedWaiter {
@@ -100,6 +105,10 @@ struct TracedLock {
     bool isWaiterCountExact = true; ///< false: there may be more
     qint64 waitingCount = -1; ///< of `waiterCount`, those that are known to wait; -1 if unknown
     qint64 refusalsOnHold = 0; ///< since the current hold was first seen, without those in the race for it
+    qint64 refusalSpanMs = 0; ///< from the first refused attempt of the trace to the last, across handovers
+    qint64 lastRefusalMs = 0; ///< 0 if there was none
+    qint64 overwritten = 0; ///< holds that ended because a write replaced their token
+    QList<TracedClient> earlierHolders {}; ///< a few of the clients whose holds have ended, if the key is used again
     qint64 waitTotalMs = 0; ///< finished and running waits during the whole trace
     qint64 waitMaxMs = 0;
     qint64 rejectedAttempts = 0; ///< those whose TTL is not a positive integer

@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/batchholders.h"
 
+#include "assessment/commoncause.h"
+#include "assessment/holderconnection.h"
+#include "assessment/holdertext.h"
+#include "assessment/thresholds.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "locks/evidence/clientlist.h"
 #include "operations/inspect/inspectionrecord.h"
 
+#include <QCoreApplication>
 #include <algorithm>
+#include <array>
+#include <map>
 
 namespace lockscope {
 
@@ -26,25 +33,16 @@ QByteArray processOfCandidate(const ReleaseCandidate& candidate)
     return lock.hasToken && holderCountOf(lock) <= 1 ? processKeyOf(lock.family, lock.token) : QByteArray();
 }
 
-/// A connection that has only the name of the holder's host may belong to the holder's successor.
-bool isProcessConnected(const ReleaseCandidate& candidate)
-{
-    if (candidate.impact)
-        return std::ranges::any_of(candidate.impact->evidence.clients, &ClientSeen::isHoldersProcess);
-    const LockDoubts* doubts = candidate.seen.extras->doubts.get();
-    if (!doubts || doubts->link != HolderLink::Connected)
-        return false;
-    const QByteArray process = processOfCandidate(candidate).mid(processKeyPrefix.size());
-    return !process.isEmpty() && doubts->identity.contains(process);
-}
-
-/// The evidence by which the watch calls a holder connected, and whose end makes the holder dead.
-bool isNameConnected(const ReleaseCandidate& candidate)
+/// Whether a connection belongs to the holder's process, or has the name in the token, as that of a successor can.
+bool hasOpenConnection(const ReleaseCandidate& candidate)
 {
     if (!candidate.impact) {
         const LockDoubts* doubts = candidate.seen.extras->doubts.get();
         return doubts && doubts->link == HolderLink::Connected;
     }
+    if (std::ranges::any_of(candidate.impact->evidence.clients, &ClientSeen::isHoldersProcess))
+        return true;
+
     std::vector<ServerClient> clients;
     for (const ClientSeen& client : candidate.impact->evidence.clients)
         clients.push_back({ client.address, client.name });
@@ -63,6 +61,47 @@ QString commonHolderName(const QString& one, const QString& other)
     return parts.join(separator);
 }
 
+const LockRecord& newestRecordOf(const ReleaseCandidate& candidate)
+{
+    if (candidate.impact && candidate.impact->known)
+        return *candidate.impact->known;
+    const bool hasLater = candidate.latest && candidate.latest->token == candidate.seen.token;
+    return hasLater ? *candidate.latest : candidate.seen;
+}
+
+/// The newest record, with what the dialog's own reads have found since.
+LockRecord evidenceOfCandidate(const ReleaseCandidate& candidate)
+{
+    const LockRecord& newest = newestRecordOf(candidate);
+    LockRecord hold = candidate.impact ? withWaitersOfRead(newest, candidate.impact->seen) : newest;
+    if (!isRenewedSinceSelection(candidate))
+        return hold;
+
+    // A read shows only the new expiry, so the time of the renewal follows from the lease.
+    const LockInspection& found = candidate.found;
+    const SteadyTime deadline = found.at + Milliseconds(found.ttlMs);
+    const Milliseconds lease = std::max<Milliseconds>(hold.lease, Milliseconds(found.ttlMs));
+    const SteadyTime renewedAt = std::min(std::max(deadline - lease, candidate.seen.verifiedAt), found.at);
+    RenewalRhythm rhythm = hold.extras->rhythm ? *hold.extras->rhythm : RenewalRhythm();
+    const bool isKnownRenewal = hold.extras->rhythm && hold.deadline + threshold::slack >= deadline;
+    if (isKnownRenewal)
+        return hold;
+
+    rhythm.lastBeat = renewedAt;
+    rhythm.overdue = 0;
+    hold.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(std::move(rhythm)));
+    hold.deadline = deadline;
+    hold.lease = lease;
+    hold.verifiedAt = std::max(hold.verifiedAt, found.at);
+    ++hold.renewals;
+    return hold;
+}
+
+bool hasLostItsHolder(const Assessment& verdict)
+{
+    return !verdict.isPresumed && (verdict.liveness == Liveness::Gone || verdict.hasStoppedWithOthers());
+}
+
 } // namespace
 
 bool isRenewedSinceSelection(const ReleaseCandidate& candidate)
@@ -76,154 +115,196 @@ bool isRenewedSinceSelection(const ReleaseCandidate& candidate)
 
 Assessment verdictOfCandidate(const ReleaseCandidate& candidate)
 {
-    const bool isKnown = candidate.impact && candidate.impact->known;
-    const LockRecord& hold = isKnown ? *candidate.impact->known : candidate.seen;
     const SteadyTime now = SystemClock::instance().now();
-
-    Assessment verdict
-        = candidate.impact ? assess(withWaitersOfRead(hold, candidate.impact->seen), now) : assess(hold, now);
+    Assessment verdict = assess(evidenceOfCandidate(candidate), now);
     // The finding would point into the temporary record.
     if (verdict.finding)
-        verdict.finding = assess(hold, now).finding;
-
-    if (isRenewedSinceSelection(candidate) && verdict.liveness == Liveness::Unknown)
-        verdict.liveness = Liveness::Alive;
+        verdict.finding = assess(newestRecordOf(candidate), now).finding;
     return verdict;
 }
 
-HolderState holderStateOf(const ReleaseCandidate& candidate)
+int releaseHarmOf(Liveness state)
 {
-    const Assessment verdict = verdictOfCandidate(candidate);
-    const SharedLock known = candidate.impact ? candidate.impact->known : SharedLock();
-    const bool isActive = isOwnerActive(known ? *known : candidate.seen, SystemClock::instance().now());
-    if (verdict.mayStillRenew() || isRenewedSinceSelection(candidate) || isActive)
-        return HolderState::Live;
-    if (verdict.liveness == Liveness::Gone && !verdict.isPresumed)
-        return HolderState::Dead;
-    return isProcessConnected(candidate) ? HolderState::Live : HolderState::Unknown;
-}
-
-HolderState HolderGroup::state() const
-{
-    if (locksByState[size_t(HolderState::Live)] > 0)
-        return HolderState::Live;
-    return locksByState[size_t(HolderState::Unknown)] > 0 ? HolderState::Unknown : HolderState::Dead;
+    constexpr std::array order { Liveness::Gone, Liveness::Silent, Liveness::Unknown, Liveness::Alive };
+    return int(std::ranges::find(order, state) - order.begin());
 }
 
 BatchHolders::BatchHolders(QList<ReleaseCandidate>& candidates)
+    : m_locks(candidates.size())
 {
-    QHash<QByteArray, qsizetype> groupsByName;
     for (qsizetype index = 0; index < candidates.size(); ++index) {
         const ReleaseCandidate& candidate = candidates.at(index);
-        const HolderState state = holderStateOf(candidate);
-        const QByteArray process = processOfCandidate(candidate);
-        const QString& owner = candidate.seen.extras->owner;
-        const QByteArray name
-            = process.isEmpty() ? QByteArray(QByteArray::number(int(state)) + owner.toUtf8()) : process;
-        if (!groupsByName.contains(name)) {
-            groupsByName.insert(name, m_groups.size());
-            m_groups.append({ .process = process, .name = owner });
-        }
+        Lock& lock = m_locks[index];
+        lock.process = processOfCandidate(candidate);
+        lock.ownRisk = riskOfLockItself(candidate.seen);
 
-        HolderGroup& group = m_groups[groupsByName.value(name)];
-        group.locks.append(index);
-        group.name = commonHolderName(group.name, owner);
-        ++group.locksByState[size_t(state)];
-        m_locks.append({ .state = state, .risk = riskOfLockItself(candidate.seen) });
-    }
+        // The locks of one host differ in their connection, and version 1 UUIDs can differ in their process.
+        const QString host = processOrHostName(candidate.seen);
+        const QByteArray origin = lock.process.isEmpty() ? QByteArray() : tokenOriginOf(candidate.seen);
+        const bool isNamedByToken = !origin.isEmpty() && origin == lock.process;
+        lock.name = isNamedByToken || host.isEmpty() ? candidate.seen.extras->owner : host;
+        lock.holder = origin.isEmpty() ? lock.name.toUtf8() : origin;
 
-    std::ranges::stable_sort(
-        m_groups, {}, [](const HolderGroup& group) { return std::pair(group.state(), -group.locks.size()); });
-    for (qsizetype group = 0; group < m_groups.size(); ++group) {
-        for (const qsizetype index : m_groups.at(group).locks) {
-            m_locks[index].group = group;
-            uncheckIfRisky(candidates[index], index);
+        noteEvidence(candidate, index);
+        if (!lock.process.isEmpty()) {
+            Process& process = m_processes[lock.process];
+            process.locks += index;
+            process.hasStopped = process.hasStopped || hasLostItsHolder(lock.verdict);
         }
     }
+
+    bool hasStoppedHolder = false;
     for (qsizetype index = 0; index < candidates.size(); ++index)
-        noteConnectedName(candidates, index);
+        hasStoppedHolder = hasStoppedHolder || isKnownToHaveStopped(index);
+
+    for (qsizetype index = 0; index < candidates.size(); ++index) {
+        const ReleaseRisk risk = presentRiskAt(index);
+        const bool isBystander = risk == ReleaseRisk::None && hasStoppedHolder && !isKnownToHaveStopped(index);
+        uncheckIfRisky(candidates[index], index, isBystander ? ReleaseRisk::NotStopped : risk);
+    }
+}
+
+void BatchHolders::noteEvidence(const ReleaseCandidate& candidate, qsizetype index)
+{
+    const SteadyTime now = SystemClock::instance().now();
+    Lock& lock = m_locks[index];
+    const bool wasAlive = lock.verdict.liveness == Liveness::Alive;
+    lock.hold = evidenceOfCandidate(candidate);
+    lock.verdict = assess(*lock.hold, now);
+    lock.verdict.finding = nullptr;
+    lock.isConnected = lock.isConnected || hasOpenConnection(candidate) || isOwnerActive(*lock.hold, lock.verdict, now)
+        || (lock.verdict.hasStoppedWithOthers() && isHolderConnected(*lock.hold));
+    m_areGroupsCurrent = false;
+    if (lock.process.isEmpty())
+        return;
+
+    Process& process = m_processes[lock.process];
+    process.aliveLocks += int(lock.verdict.liveness == Liveness::Alive) - int(wasAlive);
+    process.isConnected = process.isConnected || lock.isConnected;
 }
 
 void BatchHolders::update(QList<ReleaseCandidate>& candidates, qsizetype index)
 {
-    if (m_locks.isEmpty() || candidates.at(index).look != ReleaseCandidate::Look::Same)
+    if (isEmpty() || candidates.at(index).look != ReleaseCandidate::Look::Same)
         return;
+
+    // The new holder has nothing in common with the other locks of its predecessor.
     Lock& lock = m_locks[index];
-    const HolderState state = holderStateOf(candidates.at(index));
-    lock.hasOtherHolder = candidates.at(index).adopted;
-    if (lock.hasOtherHolder) {
-        lock.state = state;
-        return;
+    if (candidates.at(index).adopted && !lock.isAdopted) {
+        if (const auto process = m_processes.find(lock.process); process != m_processes.end()) {
+            process->locks.removeOne(index);
+            process->aliveLocks -= int(lock.verdict.liveness == Liveness::Alive);
+        }
+        const QString name = candidates.at(index).seen.extras->owner;
+        lock = { .holder = name.toUtf8(), .name = name, .ownRisk = lock.ownRisk, .isAdopted = true, .row = lock.row };
     }
-    noteConnectedName(candidates, index);
 
-    // A holder that has shown a sign of life is not taken for dead while the dialog is open.
-    if (state == lock.state || lock.state == HolderState::Live)
+    const std::pair before(stateAt(index) == Liveness::Alive, isConnected(index));
+    noteEvidence(candidates.at(index), index);
+    if (lock.isAdopted)
         return;
 
-    HolderGroup& group = m_groups[lock.group];
-    const bool wasGroupLive = group.state() == HolderState::Live;
-    --group.locksByState[size_t(std::exchange(lock.state, state))];
-    ++group.locksByState[size_t(state)];
-
-    const bool concernsGroup = !group.process.isEmpty() && !wasGroupLive;
-    const QList<qsizetype> concerned = concernsGroup && state == HolderState::Live ? group.locks : QList { index };
+    const bool concernsProcess
+        = !lock.process.isEmpty() && before != std::pair(stateAt(index) == Liveness::Alive, isConnected(index));
+    const QList<qsizetype> concerned = concernsProcess ? m_processes.value(lock.process).locks : QList { index };
     for (const qsizetype other : concerned)
-        uncheckIfRisky(candidates[other], other);
+        uncheckIfRisky(candidates[other], other, presentRiskAt(other));
 }
 
-void BatchHolders::noteConnectedName(QList<ReleaseCandidate>& candidates, qsizetype index)
+Liveness BatchHolders::stateAt(qsizetype index) const
 {
-    Lock& lock = m_locks[index];
-    HolderGroup& group = m_groups[lock.group];
-    if (lock.hasConnectedName || group.hasConnectedName || !isNameConnected(candidates.at(index)))
+    const Lock& lock = m_locks.at(index);
+    const auto process = m_processes.constFind(lock.process);
+    return process != m_processes.cend() && process->aliveLocks > 0 ? Liveness::Alive : lock.verdict.liveness;
+}
+
+bool BatchHolders::isConnected(qsizetype index) const
+{
+    const Lock& lock = m_locks.at(index);
+    const auto process = m_processes.constFind(lock.process);
+    return lock.isConnected || (process != m_processes.cend() && process->isConnected);
+}
+
+/// A lock that its process acquired just before it stopped has no rhythm, but shares the fate of the others.
+bool BatchHolders::isKnownToHaveStopped(qsizetype index) const
+{
+    const Lock& lock = m_locks.at(index);
+    const auto process = m_processes.constFind(lock.process);
+    const bool isOfStoppedProcess = process != m_processes.cend() && process->hasStopped;
+    return stateAt(index) != Liveness::Alive
+        && (hasLostItsHolder(lock.verdict) || (isOfStoppedProcess && lock.verdict.haveRenewalsStopped));
+}
+
+ReleaseRisk BatchHolders::presentRiskAt(qsizetype index) const
+{
+    const Lock& lock = m_locks.at(index);
+    if (lock.ownRisk != ReleaseRisk::None)
+        return lock.ownRisk;
+    if (stateAt(index) == Liveness::Alive)
+        return ReleaseRisk::LiveHolder;
+    if (isConnected(index))
+        return ReleaseRisk::Connected;
+    return lock.verdict.mayStillRenew() ? ReleaseRisk::PausedRenewals : ReleaseRisk::None;
+}
+
+void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk)
+{
+    if (risk == ReleaseRisk::None)
         return;
-
-    lock.hasConnectedName = true;
-    group.hasConnectedName = !group.process.isEmpty();
-    const QList<qsizetype> concerned = group.hasConnectedName ? group.locks : QList { index };
-    for (const qsizetype other : concerned)
-        uncheckIfRisky(candidates[other], other);
-}
-
-void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index) const
-{
-    if (!candidate.isExclusionChosen && riskAt(index) != ReleaseRisk::None)
+    m_locks[index].risk = risk;
+    if (!candidate.isExclusionChosen)
         candidate.excluded = true;
 }
 
-HolderState BatchHolders::stateAt(qsizetype index) const
+QString BatchHolders::evidenceOf(const HolderGroup& group) const
 {
-    const Lock& lock = m_locks.at(index);
-    const HolderGroup& group = m_groups.at(lock.group);
-    return group.process.isEmpty() || lock.hasOtherHolder ? lock.state : group.state();
+    // The row of a live process may hold no lock that shows a sign of life by itself.
+    const auto signOf = [this](qsizetype index) {
+        const Assessment& verdict = m_locks.at(index).verdict;
+        return std::pair(verdict.liveness == Liveness::Alive, verdict.lastSign);
+    };
+    const qsizetype witness = *std::ranges::max_element(group.locks, {}, signOf);
+    const QString text = livenessEvidenceText(*m_locks.at(witness).hold, m_locks.at(witness).verdict);
+
+    const bool mayBeConnected = group.state != Liveness::Alive && isConnected(witness);
+    return mayBeConnected ? QCoreApplication::translate("lockscope::Assessment", "%1; may be connected").arg(text)
+                          : text;
 }
 
-ReleaseRisk BatchHolders::riskAt(qsizetype index) const
+const QList<HolderGroup>& BatchHolders::groups() const
 {
-    const Lock& lock = m_locks.at(index);
-    if (lock.risk != ReleaseRisk::None)
-        return lock.risk;
-    if (stateAt(index) == HolderState::Live)
-        return ReleaseRisk::LiveHolder;
+    if (std::exchange(m_areGroupsCurrent, true))
+        return m_groups;
 
-    const bool hasConnectedName = lock.hasConnectedName || m_groups.at(lock.group).hasConnectedName;
-    return hasConnectedName && !lock.hasOtherHolder ? ReleaseRisk::ConnectedName : ReleaseRisk::None;
-}
+    // Without a name, only a common stop shows that locks belong together.
+    std::map<std::tuple<QByteArray, Liveness, SteadyTime>, qsizetype> rows;
+    m_groups.clear();
+    for (qsizetype index = 0; index < m_locks.size(); ++index) {
+        const Lock& lock = m_locks.at(index);
+        const Liveness state = stateAt(index);
+        const SteadyTime stop = lock.process.isEmpty() ? lock.verdict.commonStopAt : unknownTime;
+        const auto [row, isNew] = rows.try_emplace({ lock.holder, state, stop }, m_groups.size());
+        if (isNew)
+            m_groups.append({ .process = lock.process, .name = lock.name, .state = state });
 
-HolderCount BatchHolders::count(HolderState state) const
-{
-    HolderCount count;
-    for (const HolderGroup& group : m_groups) {
-        if (group.process.isEmpty()) {
-            count.holders += group.locksByState[size_t(state)];
-            count.locks += group.locksByState[size_t(state)];
-        } else if (group.state() == state) {
-            ++count.holders;
-            count.locks += group.locks.size();
-        }
+        HolderGroup& group = m_groups[row->second];
+        group.locks += index;
+        group.name = commonHolderName(group.name, lock.name);
+        if (group.process != lock.process)
+            group.process.clear();
     }
-    return count;
+
+    std::ranges::stable_sort(m_groups, {}, [this](const HolderGroup& group) {
+        const qsizetype first = group.locks.constFirst();
+        return std::tuple(m_locks.at(first).row, releaseHarmOf(group.state), -group.locks.size());
+    });
+    for (qsizetype row = 0; row < m_groups.size(); ++row) {
+        HolderGroup& group = m_groups[row];
+        group.evidence = evidenceOf(group);
+        for (const qsizetype index : std::as_const(group.locks))
+            m_locks.at(index).row = row;
+    }
+    return m_groups;
 }
 
 } // namespace lockscope

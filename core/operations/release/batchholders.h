@@ -4,19 +4,15 @@
 #include "assessment/assessment.h"
 #include "operations/release/releasecandidate.h"
 
-#include <array>
-
 namespace lockscope {
-
-/// Whether a holder still runs, in the order of the harm that a release can do. Dead needs positive evidence.
-enum class HolderState : quint8 { Dead, Unknown, Live };
-inline constexpr std::array holderStates { HolderState::Dead, HolderState::Unknown, HolderState::Live };
 
 /// Why a lock of a batch starts unchecked.
 enum class ReleaseRisk : quint8 {
     None,
     LiveHolder,
-    ConnectedName, ///< a connection has the name in the token; it belongs to the holder, a sibling or a successor
+    Connected, ///< the holder's process still runs, or a connection has the name in the token
+    PausedRenewals, ///< a renewal is late, and nothing else shows that the holder has stopped
+    NotStopped, ///< other selected locks are known to have lost their holder, and this one is not
     Leader,
     PossibleLock,
 };
@@ -25,57 +21,68 @@ enum class ReleaseRisk : quint8 {
 [[nodiscard]] bool isRenewedSinceSelection(const ReleaseCandidate& candidate);
 /// The verdict on the candidate's hold, with the latest evidence and read.
 [[nodiscard]] Assessment verdictOfCandidate(const ReleaseCandidate& candidate);
-[[nodiscard]] HolderState holderStateOf(const ReleaseCandidate& candidate);
+/// Greater for the state in which a release can do more harm.
+[[nodiscard]] int releaseHarmOf(Liveness state);
 
-/// The locks of one process, or those whose tokens identify no process, and whose holders had the same name and state
-/// at first.
+/// One row of a batch: the locks that have one state and, as far as is known, one holder.
 struct HolderGroup {
-    QByteArray process; ///< processKeyOf(); empty if the holders are unidentified
+    QByteArray process {}; ///< processKeyOf(); empty if the tokens name no process
+    QString name {}; ///< empty if the holder is not identified
+    Liveness state = Liveness::Unknown;
     QList<qsizetype> locks {}; ///< indexes of candidates
-    std::array<qsizetype, holderStates.size()> locksByState {}; ///< by the evidence of each lock alone
-    QString name {}; ///< what the Holder column of the lock list shows for all these locks; may be empty
-    bool hasConnectedName = false; ///< of one lock; always false without `process`
-
-    /// Live if one lock shows that, and dead only if all do.
-    [[nodiscard]] HolderState state() const;
+    QString evidence {}; ///< for `state`; translated
 };
 
-struct HolderCount {
-    qsizetype holders = 0; ///< an unidentified holder counts once for each lock
-    qsizetype locks = 0;
-};
-
-/// Groups the locks of a batch by holder, and unchecks those that are risky to release unless the operator has decided
-/// about them. The groups never change. A value without I/O.
+/// Groups the locks of a batch by holder and state, and unchecks those that are risky to release unless the operator
+/// has decided about them. It never checks a lock. A value without I/O; one thread.
 class BatchHolders {
 public:
-    BatchHolders() = default; ///< has no groups, and update() does nothing
+    BatchHolders() = default; ///< is empty, and update() does nothing
     explicit BatchHolders(QList<ReleaseCandidate>& candidates);
 
-    /// Call after the candidate at `index` has been read.
+    /// Call after the candidate at `index` has been read, or has got a later record.
     void update(QList<ReleaseCandidate>& candidates, qsizetype index);
 
-    /// Dead holders come first, and live holders last.
-    [[nodiscard]] const QList<HolderGroup>& groups() const { return m_groups; }
-    [[nodiscard]] qsizetype groupAt(qsizetype index) const { return m_locks.at(index).group; }
-    [[nodiscard]] HolderState stateAt(qsizetype index) const;
-    [[nodiscard]] ReleaseRisk riskAt(qsizetype index) const;
-    [[nodiscard]] HolderCount count(HolderState state) const;
+    [[nodiscard]] bool isEmpty() const { return m_locks.isEmpty(); }
+    /// At first, stopped holders come first and live holders last. A lock whose state changes moves to another group,
+    /// and the groups keep their order. The reference is valid until the next update().
+    [[nodiscard]] const QList<HolderGroup>& groups() const;
+    /// A process that its token names is alive if any of its locks is.
+    [[nodiscard]] Liveness stateAt(qsizetype index) const;
+    /// Why the lock was unchecked; None if it was not, or only by the operator.
+    [[nodiscard]] ReleaseRisk riskAt(qsizetype index) const { return m_locks.at(index).risk; }
 
 private:
     struct Lock {
-        qsizetype group = 0;
-        HolderState state = HolderState::Unknown;
-        ReleaseRisk risk = ReleaseRisk::None; ///< apart from a live holder
-        bool hasConnectedName = false;
-        bool hasOtherHolder = false; ///< the operator has selected a new holder, to which the group does not apply
+        QByteArray process {}; ///< empty if the token names none
+        QByteArray holder {}; ///< equal for the locks that may share a row
+        QString name {};
+        SharedLock hold {}; ///< the newest evidence
+        Assessment verdict {}; ///< of `hold`, without its finding
+        ReleaseRisk ownRisk = ReleaseRisk::None; ///< of the key, whoever holds it
+        ReleaseRisk risk = ReleaseRisk::None;
+        bool isConnected = false; ///< at any time since the dialog opened
+        bool isAdopted = false; ///< the operator has selected a new holder
+        mutable qsizetype row = -1; ///< in the latest groups()
+    };
+    struct Process {
+        QList<qsizetype> locks {};
+        qsizetype aliveLocks = 0;
+        bool isConnected = false;
+        bool hasStopped = false; ///< one of its locks, when the dialog opened
     };
 
-    void noteConnectedName(QList<ReleaseCandidate>& candidates, qsizetype index);
-    void uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index) const;
+    void noteEvidence(const ReleaseCandidate& candidate, qsizetype index);
+    [[nodiscard]] bool isKnownToHaveStopped(qsizetype index) const;
+    [[nodiscard]] bool isConnected(qsizetype index) const;
+    [[nodiscard]] ReleaseRisk presentRiskAt(qsizetype index) const;
+    void uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk);
+    [[nodiscard]] QString evidenceOf(const HolderGroup& group) const;
 
-    QList<HolderGroup> m_groups;
     QList<Lock> m_locks;
+    QHash<QByteArray, Process> m_processes;
+    mutable QList<HolderGroup> m_groups;
+    mutable bool m_areGroupsCurrent = false;
 };
 
 } // namespace lockscope

@@ -46,6 +46,7 @@ struct ReleaseCandidate {
     LockInspection found; ///< the newest answer; meaningful once there was one
     std::optional<Error> error; ///< Failed
     std::optional<ReleaseImpact> impact; ///< what else is known, where it was read
+    SharedLock latest {}; ///< the watch's newest record of the selected hold; may be null
     bool adopted = false; ///< the operator took a new holder for the one that was shown first
     bool excluded = false; ///< unchecked, by the operator or by default
     bool isExclusionChosen = false; ///< the operator has set `excluded`, so no default changes it

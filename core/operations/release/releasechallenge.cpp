@@ -21,7 +21,7 @@ constexpr qsizetype endOfLongKeyPart = 8;
 ReleaseTally ReleaseTally::of(const ReleaseReview& review)
 {
     ReleaseTally tally;
-    std::optional<HolderState> worst;
+    int worst = -1;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const bool isPending = review.at(i).look == ReleaseCandidate::Look::Pending;
         tally.isAllRead = tally.isAllRead && !isPending;
@@ -39,8 +39,9 @@ ReleaseTally ReleaseTally::of(const ReleaseReview& review)
             tally.targets += targets.size();
             tally.hasSharedLock = tally.hasSharedLock || targets.constFirst().isOneOfSeveral;
         }
-        if ((isPending || forecast.isSent()) && worst < review.holderStateAt(i)) {
-            worst = review.holderStateAt(i);
+        if (const int harm = isPending || forecast.isSent() ? releaseHarmOf(review.holderStateAt(i)) : -1;
+            harm > worst) {
+            worst = harm;
             tally.riskiest = i;
         }
     }

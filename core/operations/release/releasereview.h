@@ -36,9 +36,9 @@ public:
     /// Groups the locks by holder. From then on, risky locks are unchecked until the operator checks them.
     void groupByHolder() { m_holders = BatchHolders(m_candidates); }
     [[nodiscard]] const BatchHolders& holders() const { return m_holders; } ///< empty before groupByHolder()
-    [[nodiscard]] HolderState holderStateAt(qsizetype index) const
+    [[nodiscard]] Liveness holderStateAt(qsizetype index) const
     {
-        return m_holders.groups().isEmpty() ? holderStateOf(at(index)) : m_holders.stateAt(index);
+        return m_holders.isEmpty() ? verdictOfCandidate(at(index)).liveness : m_holders.stateAt(index);
     }
 
     /// Whether a listing says too little about the selected hold, so that the lock must be read before the action.
@@ -60,11 +60,13 @@ public:
     /// A watch has seen the selected hold end. From the next look on, a token that can repeat means another hold.
     void noteEnded(qsizetype index);
     void setImpact(qsizetype index, const Result<ReleaseImpact>& impact);
-    /// Replaces ReleaseImpact::known with a later record of the same hold. Does nothing before the impact is read.
+    /// Takes a later record of the same hold, which also replaces ReleaseImpact::known.
     void setKnown(qsizetype index, const SharedLock& hold)
     {
         if (std::optional<ReleaseImpact>& impact = m_candidates[index].impact)
             impact->known = hold;
+        m_candidates[index].latest = hold;
+        m_holders.update(m_candidates, index);
     }
     /// Uses the impact of one lock to predict the server's refusals for other locks of the family.
     void setServerFacts(FamilyId family, ReleaseImpact impact) { m_planner.setServerFacts(family, std::move(impact)); }

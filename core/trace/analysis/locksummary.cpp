@@ -492,6 +492,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.queued = lock.state == TracedLock::State::Free ? std::min<qint64>(key.queued, 0) : key.queued;
     addWaiters(summary);
     addHolds(summary);
+    addEarlierHolds(summary);
     if (lock.state == TracedLock::State::Unknown && !lock.waiters.isEmpty())
         lock.state = TracedLock::State::Held;
     lock.refusalsOnHold = lock.state == TracedLock::State::Free ? 0 : key.trace.waits().refusalsOnHold();
@@ -583,6 +584,7 @@ void NodeSummarizer::addHolds(TracedLockSummary& summary) const
             hold.isCertain && hold.isPeerCertain ? TraceCertainty::Observed : TraceCertainty::Probable, hold.token.id,
             hold.isCertain ? reportedMs(hold.lastActiveUs) : 0, reportedMs(hold.lastRenewedUs),
             m_node.isConnected(*peer), hold.renewalIntervalUs / traceMillisecond });
+        addClosedConnection(lock.holders.last(), hold);
     }
     // A scan identifies the holder of a counter by another field.
     if (const TracedKey* whole = summary.key->isCounter ? wholeKeyOf(*summary.key) : nullptr;
@@ -591,6 +593,49 @@ void NodeSummarizer::addHolds(TracedLockSummary& summary) const
     const qint64 leaseUs = summary.waits.empty() ? 0 : summary.waits.front()->leaseUs;
     if (leaseUs > 0 && expiresUs != traceNever && expiresUs - leaseUs < m_node.firstUs())
         summary.presumedWriteUs = expiresUs - leaseUs;
+}
+
+void NodeSummarizer::addClosedConnection(TracedHolder& holder, const TracedHold& hold) const
+{
+    const auto wasOutlived = [&hold](const PeerRef& peer) {
+        return peer->closedUs > peer->lastSeenUs && peer->closedUs < hold.lastRenewedUs;
+    };
+    holder.hasOutlivedConnection = std::ranges::any_of(hold.peers.all(), wasOutlived);
+    if (holder.isConnected.value_or(true))
+        return;
+
+    const TracePeer& peer = *hold.peers.latest();
+    const qint64 closedUs = peer.closedUs >= peer.lastSeenUs ? peer.closedUs : m_node.clientsListedUs();
+    const qint64 openUs = std::max(peer.listedUs, peer.lastSeenUs);
+    holder.closedMs = reportedMs(closedUs);
+    holder.closedWithinMs = (closedUs - openUs) / traceMillisecond;
+
+    // The server closes a connection only after its timeout has passed, so the times allow for no more than that.
+    const qint64 timeoutSeconds = m_node.idleTimeoutSeconds();
+    holder.mayHaveTimedOut = timeoutSeconds > 0
+        ? closedUs - peer.lastSeenUs >= timeoutSeconds * traceSecond
+        : mayBeIdleTimeout((openUs - peer.lastSeenUs) / traceSecond, (closedUs - openUs) / traceSecond, timeoutSeconds);
+}
+
+void NodeSummarizer::addEarlierHolds(TracedLockSummary& summary) const
+{
+    constexpr qsizetype mostEarlierHolders = 4;
+    TracedLock& lock = summary.lock;
+    const KeyTrace& trace = summary.key->trace;
+    const KeyWaits& waits = trace.waits();
+    lock.overwritten = trace.counts().overwritten;
+    lock.lastRefusalMs = reportedMs(waits.lastRefusalUs());
+    lock.refusalSpanMs = (waits.lastRefusalUs() - waits.firstRefusalUs()) / traceMillisecond;
+
+    // Most keys with an ID are used once.
+    const bool isUsedAgain = lock.acquisitions > 1 || lock.failedAttempts > 0 || !trace.holds().empty();
+    if (!isUsedAgain)
+        return;
+    for (const auto& [id, client] : waits.tally().clients()) {
+        const bool hasHeld = client.peer && client.sums.holds.count() + client.sums.earlierHolds.count > 0;
+        if (hasHeld && !client.peer->isAnonymous && lock.earlierHolders.size() < mostEarlierHolders)
+            lock.earlierHolders += describeTracedPeer(m_node, *client.peer, m_scope.names, {});
+    }
 }
 
 /// The connections that have been silent since about that time and whose last command can acquire a lock.

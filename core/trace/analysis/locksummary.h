@@ -60,6 +60,8 @@ private:
     void addWaiters(TracedLockSummary& summary) const;
     void addToGroup(TracedLockSummary& summary);
     void addHolds(TracedLockSummary& summary) const;
+    void addClosedConnection(TracedHolder& holder, const TracedHold& hold) const;
+    void addEarlierHolds(TracedLockSummary& summary) const;
     void addTimes(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);
     void guessIdleHolders(std::vector<TracedLockSummary>& summaries) const;

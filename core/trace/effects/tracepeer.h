@@ -44,6 +44,8 @@ struct TracePeer {
     QString processName; ///< see TracedClient::process; of the latest token that named one
     bool hasSeveralProcesses = false; ///< its tokens have named different processes, as those from a proxy do
     qint64 lastSeenUs = 0;
+    qint64 listedUs = 0; ///< the latest CLIENT LIST that had it
+    qint64 closedUs = 0; ///< the first CLIENT LIST that lacked it after its last command; 0 if there was none
     qint64 lastWorkUs = 0; ///< the last command other than a retry, a renewal or housekeeping
     quint64 workCount = 0; ///< how many such commands there were
     qint64 burstUs = 0; ///< when its latest group of such commands began

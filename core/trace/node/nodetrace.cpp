@@ -725,6 +725,16 @@ void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)
     m_clients = std::move(clients);
     m_clientsListedUs = listedUs > 0 ? listedUs : m_nowUs;
     m_commands->setClients(*m_clients, m_clientsListedUs);
+
+    for (const auto& [id, peer] : m_peers.all()) {
+        const std::optional<bool> isOpen = isConnected(*peer);
+        if (isOpen.value_or(false))
+            peer->listedUs = m_clientsListedUs;
+        if (isOpen.value_or(true))
+            peer->closedUs = 0;
+        else if (peer->closedUs == 0 || peer->closedUs < peer->lastSeenUs)
+            peer->closedUs = m_clientsListedUs;
+    }
 }
 
 const ListedClient* NodeTrace::listedClient(const QByteArray& address) const

@@ -113,6 +113,9 @@ public:
     }
     /// What the input did not show, or what could not be followed.
     [[nodiscard]] Coverage coverage() const;
+    /// The server's `timeout` in seconds: 0 if it has none, and -1 if it does not tell.
+    void setIdleTimeout(qint64 seconds) { m_idleTimeoutSeconds = seconds; }
+    [[nodiscard]] qint64 idleTimeoutSeconds() const { return m_idleTimeoutSeconds; }
     [[nodiscard]] qint64 clientsListedUs() const { return m_clientsListedUs; }
     [[nodiscard]] qint64 firstUs() const { return m_firstUs; }
     [[nodiscard]] qint64 nowUs() const { return m_nowUs; }
@@ -168,6 +171,7 @@ private:
     std::unordered_set<quint64> m_patternSubscribers;
     std::optional<std::vector<ListedClient>> m_clients;
     qint64 m_clientsListedUs = 0;
+    qint64 m_idleTimeoutSeconds = -1;
     qint64 m_firstUs = 0;
     qint64 m_nowUs = 0;
     qint64 m_lines = 0;

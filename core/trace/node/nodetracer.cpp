@@ -94,6 +94,8 @@ void NodeTracer::beginSampling()
     probeDeadline();
     m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
         m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
+        if (reply)
+            readIdleTimeout();
     });
     m_control.send({ "INFO" }, [this, sentAt = steadyNow()](const Result<ReplyView>& reply) {
         m_baseLatency = steadyNow() - sentAt;
@@ -103,6 +105,13 @@ void NodeTracer::beginSampling()
         requestNoTouch(m_control, m_facts, [](bool /*isOn*/) {});
         QTimer::singleShot(loadSampleInterval, this,
             [this, info = reply->toByteArray(), at = steadyNow(), own = watchTraffic()] { sampleLoad(info, at, own); });
+    });
+}
+
+void NodeTracer::readIdleTimeout()
+{
+    m_control.send({ "CONFIG", "GET", "timeout" }, [this](const Result<ReplyView>& reply) {
+        m_idleTimeoutSeconds = reply && reply->size() == 2 ? reply->at(1).toByteArray().toLongLong() : -1;
     });
 }
 
@@ -436,6 +445,7 @@ void NodeTracer::survey(const std::function<void()>& done)
     const auto onList = [this, done, sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
         noteRefusal(reply, "+client|list");
         m_canListClients = m_canListClients && (reply || !isRefusal(reply.error()));
+        m_trace->setIdleTimeout(m_idleTimeoutSeconds);
         if (reply)
             m_trace->setClients(parseListedClients(reply->bytes()), sentUs);
         // The first survey runs before the known locks have been read.

@@ -80,6 +80,7 @@ private:
     };
 
     void beginSampling();
+    void readIdleTimeout();
     void probeDeadline();
     void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, const TrafficCounters& firstTraffic);
     void measureEvictableMemory(QByteArrayView info);
@@ -117,6 +118,7 @@ private:
     NodeTrace* m_trace = nullptr;
     std::function<std::vector<TraceSeed>()> m_seeds;
     TraceNodeLoad m_load;
+    qint64 m_idleTimeoutSeconds = -1; // see NodeTrace::setIdleTimeout()
     LoadCheckSetting m_setting;
     ServerFacts m_facts; // before the trace
     std::optional<Error> m_redirection;

@@ -148,7 +148,11 @@ KeyWaits::Failure KeyWaits::noteFailure(
     trail.mayHaveAcquired = !isStateKnown && token.isDistinct && effect.kind == LockEffect::Kind::Attempt;
     failure.isRefusal = !isAmbiguous || wait.attempts != 1;
     addRefusals(wait.clientId, int(failure.isRefusal) + int(failure.provenUs != 0));
-    m_refusalsOnHold += failure.isRefusal ? 1 : 0;
+    if (failure.isRefusal) {
+        ++m_refusalsOnHold;
+        m_firstRefusalUs = m_firstRefusalUs == 0 ? nowUs : m_firstRefusalUs;
+        m_lastRefusalUs = nowUs;
+    }
     failure.repeatsUniqueToken = token.isGenerated && trail.count >= 3 && !isAmbiguous;
     return failure;
 }

@@ -106,6 +106,8 @@ public:
     [[nodiscard]] bool hasConstantToken() const { return m_hasConstantToken; } ///< different hosts wrote one value
     [[nodiscard]] qint64 failedAttempts() const { return m_failedAttempts; }
     [[nodiscard]] qint64 refusalsOnHold() const { return m_refusalsOnHold; } ///< since the last handover
+    [[nodiscard]] qint64 firstRefusalUs() const { return m_firstRefusalUs; } ///< 0 if there was none
+    [[nodiscard]] qint64 lastRefusalUs() const { return m_lastRefusalUs; }
     [[nodiscard]] KeyTally& tally() { return m_meter.tally(); }
     /// It contains each wait up to its latest attempt at most.
     [[nodiscard]] const KeyTally& tally() const { return m_meter.tally(); }
@@ -146,6 +148,8 @@ private:
     qint64 m_subscribedWhileFreeUs = 0;
     qint64 m_failedAttempts = 0;
     qint64 m_refusalsOnHold = 0;
+    qint64 m_firstRefusalUs = 0;
+    qint64 m_lastRefusalUs = 0;
     bool m_hasSharedTokens = false;
     bool m_hasConstantToken = false;
 };

@@ -53,6 +53,9 @@ bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& curre
     // A flag such as `1` has no idle time, so nothing else could ever show that a lock without a TTL stays.
     if (isWithoutTtl && current.touchedAt == unknownTime && !current.wasRewritten && heldFor >= threshold::blockingHold)
         return gap <= threshold::longestPresumption;
+    // Waiters reset the idle time, and the lock that they want must not look younger than the idle ones beside it.
+    if (isWithoutTtl && !current.wasRewritten && heldFor >= threshold::oldWithoutTtl)
+        return gap <= threshold::longestPresumedGap;
     // Only a running recorder leaves so short a gap.
     return gap <= threshold::currentEvidence && mayContinue(earlier, current)
         && (current.deadline == noDeadline || earlier.isRenewed);

@@ -44,6 +44,9 @@ void HoldReviewer::noteEnding(const LockRecord& record, const HoldEnding& ending
     }
 
     m_orphans.noteEnding(record);
+    // A hold that another client had to overwrite says nothing about how long the work takes.
+    if (ending.kind == LockEventKind::HolderChanged && ending.certain && record.type == KeyType::String)
+        return;
     if (const std::optional<HoldClass> kind = holdClassOf(record, end)) {
         holds().offer({ lockEventOf(record, LockEventKind::Released, LockEventSource::Verify, m_clock),
             record.surelyHeldFor(end), *kind });

@@ -46,6 +46,7 @@ bool setHolderLink(LockStore& store, LockId id, const QByteArray& token, const L
     doubts.address = found.address;
     doubts.lastConnected = found.lastConnected;
     doubts.goneSince = found.goneSince;
+    doubts.hasOutlivedConnection = found.hasOutlivedConnection;
     setDoubts(store, *slot, std::move(doubts));
     return true;
 }

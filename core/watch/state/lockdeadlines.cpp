@@ -46,7 +46,7 @@ qint32 publishedErrorMs(const LeaseEnd& deadline)
 }
 
 /// A renewal that fails to come is looked for half a period after it was due, long before the lease ends.
-SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime now)
+SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime silentFrom, SteadyTime now)
 {
     const SteadyTime end = std::max(deadline, now) + pokeDelay;
     const RenewalRhythm* rhythm = record.extras->rhythm.get();
@@ -57,6 +57,8 @@ SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime no
     const SteadyTime halfUsed = rhythm->lastBeat + (deadline - rhythm->lastBeat) / 2 + Milliseconds(rhythm->periodMs);
     if (rhythm->periodMs > 0 && halfUsed > now)
         check = std::min(check, halfUsed);
+    if (silentFrom > now)
+        check = std::min(check, silentFrom);
     return std::min(end, std::max(check, now + pokeDelay));
 }
 
@@ -78,7 +80,7 @@ LockDeadlines::LockDeadlines(const Clock& clock, const WatchedLocks& table, Lock
     : m_clock(clock)
     , m_store(table.store)
     , m_events(std::move(events))
-    , m_renewals(table)
+    , m_renewals(table, clock.now())
     , m_queue(clock.now())
     , m_schedulesReads(schedulesReads)
 {
@@ -101,12 +103,15 @@ void LockDeadlines::set(LockStore::Slot& slot, const LeaseEnd& deadline)
     if (deadline.pokeAt == noDeadline)
         m_queue.remove(index);
     else
-        m_queue.set(index, pokeTime(slot.record(), deadline.pokeAt, m_clock.now()));
+        m_queue.set(
+            index, pokeTime(slot.record(), deadline.pokeAt, m_renewals.silentFrom(slot.record()), m_clock.now()));
 }
 
 void LockDeadlines::update(
     LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd& fresh)
 {
+    if (slot.record().state == LockState::Stale && slot.record().extras->rhythm)
+        m_renewals.noteInterruption(reading.receivedAt);
     const bool had = slot.deadline != noDeadline;
     const bool has = fresh.at != noDeadline;
     if (const Milliseconds lease = leaseOf(reading, fresh.at); lease > Milliseconds(slot.record().lease))

@@ -68,6 +68,8 @@ LockEvent LockEventWriter::endingOf(const LockRecord& record, const HoldEnding& 
     event.loss = ending.loss;
     event.inGap = ending.inGap;
     event.overwritten = ending.overwritten;
+    event.replacedInPlace
+        = ending.kind == LockEventKind::HolderChanged && ending.certain && record.type == KeyType::String;
     return event;
 }
 

@@ -128,6 +128,8 @@ public:
     /// If the reading shows a hold that ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(const KeyReading& reading, const ChangeHints& hints);
     [[nodiscard]] quint64 forgotten() const { return m_endings.forgotten(); } ///< so many locks, ever
+    /// See RenewalHistories::noteInterruption().
+    void noteInterruption() { m_deadlines.renewals().noteInterruption(m_clock.now()); }
     /// See LockDeadlines::doubtClock().
     void doubtClock(bool doubted) { m_deadlines.doubtClock(doubted); }
     void setReadOnce(bool isReadOnce) { m_isReadOnce = isReadOnce; } ///< LockRecord::isReadOnce of new records

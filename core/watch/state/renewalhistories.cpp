@@ -46,15 +46,34 @@ void RenewalHistories::noteRenewal(
     const bool isVisible = std::binary_search(m_visible.begin(), m_visible.end(), record.id, bySlot);
     quint32& histories = *m_table.histories;
     const bool keep = isVisible || (hadHistory ? histories <= mostHistories : histories < mostHistories);
-    record.extras.set(&LockExtras::rhythm, rhythmWithBeat(before, beat, keep));
+    const bool wasInterrupted = before && before->lastBeat < m_interruptedUntil;
+    record.extras.set(&LockExtras::rhythm, rhythmWithBeat(before, beat, keep, wasInterrupted));
     histories += (keep ? 1 : 0) - (hadHistory ? 1 : 0);
+}
+
+SteadyTime RenewalHistories::silentFrom(const LockRecord& record) const
+{
+    // Re-entries and the steps of an acquisition come in a burst, which is no rhythm.
+    constexpr qint64 shortestRhythmMs = 500;
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    if (!rhythm || rhythm->isSilent() || qint64(rhythm->periodMs) * record.renewals < shortestRhythmMs)
+        return SteadyTime::max();
+    return std::max(rhythm->lastBeat, m_interruptedUntil) + silenceOf(Milliseconds(rhythm->periodMs)) + 1ms;
 }
 
 void RenewalHistories::noteVerified(LockStore::Slot& slot, SteadyTime now)
 {
-    if (!slot.record().extras->rhythm)
+    const RenewalRhythm* known = slot.record().extras->rhythm.get();
+    if (!known)
         return;
-    if (auto rhythm = rhythmSeenUntil(*slot.record().extras->rhythm, now)) {
+
+    std::shared_ptr<const RenewalRhythm> rhythm = rhythmSeenUntil(*known, now);
+    if (now >= silentFrom(slot.record())) {
+        RenewalRhythm silent = rhythm ? *rhythm : *known;
+        silent.silentAfter = silent.lastBeat;
+        rhythm = std::make_shared<const RenewalRhythm>(std::move(silent));
+    }
+    if (rhythm) {
         m_table.store->edit(slot).extras.set(&LockExtras::rhythm, std::move(rhythm));
         m_table.store->touch(slot);
     }

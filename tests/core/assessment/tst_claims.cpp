@@ -216,11 +216,11 @@ void ClaimsTest::aReusedOwnerIdShowsALivingProcess()
     const LockRecord held = locks.acquire("lock:first", lines.at(0), 600'000);
     locks.publish();
     locks.clock.advance(10s);
-    QVERIFY(!isOwnerActive(*locks.ledger.annotated(held), locks.clock.now()));
+    QVERIFY(!hasActiveOwner(*locks.ledger.annotated(held), locks.clock.now()));
 
     locks.acquire("lock:second", lines.at(1), 600'000);
     locks.publish();
-    QCOMPARE(isOwnerActive(*locks.ledger.annotated(held), locks.clock.now()), isClaimed);
+    QCOMPARE(hasActiveOwner(*locks.ledger.annotated(held), locks.clock.now()), isClaimed);
 }
 
 void ClaimsTest::ownerActivityOutlastsTheTrace()
@@ -242,7 +242,7 @@ void ClaimsTest::ownerActivityOutlastsTheTrace()
     AssessedLocks next;
     next.continueFrom(locks, 1s);
     next.put("lock:first", owner, 589'000);
-    QVERIFY(isOwnerActive(next.shown("lock:first"), next.clock.now()));
+    QVERIFY(hasActiveOwner(next.shown("lock:first"), next.clock.now()));
 }
 
 void ClaimsTest::singleUseTokensDisplaceNoOwner()

@@ -496,12 +496,12 @@ void VerdictInvariantsTest::anotherLockShowsThatTheOwnerRuns()
     locks.publish();
     locks.clock.advance(40s);
     acquireAnother(locks, "0a0b0c0d-5d4a-4e6f-9a7b-1c2d3e4f5a6b:57");
-    QVERIFY(!isOwnerActive(locks.shown("lock:report"), locks.clock.now()));
+    QVERIFY(!hasActiveOwner(locks.shown("lock:report"), locks.clock.now()));
     const Liveness before = locks.verdict("lock:report").liveness;
 
     acquireAnother(locks, QByteArray(redissonClient) + ":12");
-    QVERIFY(isOwnerActive(locks.shown("lock:report"), locks.clock.now()));
-    QVERIFY(!isOwnerActive(locks.shown("lock:report"), locks.clock.now() + 5min));
+    QVERIFY(hasActiveOwner(locks.shown("lock:report"), locks.clock.now()));
+    QVERIFY(!hasActiveOwner(locks.shown("lock:report"), locks.clock.now() + 5min));
     QCOMPARE(locks.verdict("lock:report").liveness, before);
 
     // The release preview of a later command warns.

@@ -8,7 +8,6 @@
 #include "locktable/filterbar.h"
 #include "locktable/grouprows.h"
 #include "locktable/lockcelldelegate.h"
-#include "locktable/widerowpaint.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "table/distincttext.h"
@@ -150,7 +149,10 @@ private Q_SLOTS:
     void initTestCase();
     void threeProblemsLeaveRoomForFifteenLocks();
     void aUuidIsWholeOnALargeScreen();
-    void groupRowsFollowTheColumns();
+    void smallGroupsComeBeforeTheCrowd();
+    void aGroupRowSumsUpItsLocks();
+    void diagnoseIsOfferedUntilAHolderIsKnown();
+    void aShortenedTokenHasOneEllipsis();
     void aProblemSelectsItsLocks();
     void detailsWrapALongKey();
     void allLocksAreTwoKeysAway();
@@ -230,20 +232,65 @@ void LockListTest::aUuidIsWholeOnALargeScreen()
     ui.keepPictures(u"list-1080"_s);
 }
 
-void LockListTest::groupRowsFollowTheColumns()
+void LockListTest::smallGroupsComeBeforeTheCrowd()
 {
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
-    groupList(ui.window, ListGrouping::LockGroup);
-    const auto isNameInKeyColumn = [&ui] {
-        const QRect cell = ui.view->visualRect(ui.model->index(0, int(LockColumn::Key)));
-        const QRect row(0, cell.top(), ui.view->viewport()->width(), cell.height());
-        return groupNameRect({ .rect = row, .keyCell = cell }) == cell.adjusted(LockCellDelegate::margin, 0, 0, 0);
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isNameInKeyColumn(), listPatience);
+    for (int row = 3; row < listedLocks; ++row)
+        QCOMPARE(ui.model->recordAt(row)->key.startsWith("lock:order:"), row >= 19);
 
-    ui.shell.resize(1920, 1080);
-    QTRY_VERIFY_WITH_TIMEOUT(ui.view->width() > 1280 && isNameInKeyColumn(), listPatience);
+    LockRecord wanted = *ui.fake->lock("lock:order:25");
+    wanted.extras.set(&LockExtras::waiters, 2);
+    ui.fake->putRecord(wanted);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf(u"lock:order:25"_s) <= 3, listPatience);
+}
+
+void LockListTest::aGroupRowSumsUpItsLocks()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    LockRecord wanted = *ui.fake->lock("lock:order:25");
+    wanted.extras.set(&LockExtras::waiters, 2);
+    wanted.deadline = steadyNow() + 10min + 50s;
+    ui.fake->putRecord(wanted);
+    groupList(ui.window, ListGrouping::LockGroup);
+
+    const auto cell = [&ui](LockColumn column) { return ui.cell(ui.rowOf(u"lock:order:*"_s), column); };
+    QTRY_VERIFY_WITH_TIMEOUT(cell(LockColumn::State).startsWith(u"30 held · ≥ 2 waiting"), listPatience);
+    QVERIFY2(cell(LockColumn::Remaining).startsWith(u"10"), qPrintable(cell(LockColumn::Remaining)));
+    QVERIFY(!cell(LockColumn::Owner).isEmpty() && !cell(LockColumn::Held).isEmpty());
+    QVERIFY(ui.model->recordAt(ui.rowOf(u"billing:lock"_s)));
+    ui.keepPictures(u"list-grouped"_s);
+}
+
+void LockListTest::diagnoseIsOfferedUntilAHolderIsKnown()
+{
+    const WindowFixture ui({ .locks = 0 });
+    const auto* hint = ui.window.findChild<QLabel*>(u"holderHint"_s);
+    QVERIFY(!hint->isVisible());
+
+    LockRecord lock;
+    lock.key = "billing:lock";
+    lock.token = "7f9c2ba4e88f827d";
+    ui.fake->putRecord(lock);
+    QTRY_VERIFY_WITH_TIMEOUT(hint->isVisible(), listPatience);
+
+    lock.key = "export:lock";
+    lock.extras.set(&LockExtras::owner, u"render-3"_s);
+    ui.fake->putRecord(lock);
+    QTRY_VERIFY_WITH_TIMEOUT(!hint->isVisible(), listPatience);
+}
+
+void LockListTest::aShortenedTokenHasOneEllipsis()
+{
+    const QString token = u"encoder-pool-1@10.0.4.31:7f9c2ba4e88f827d6"_s;
+    for (qsizetype room = 1; room < token.size(); ++room) {
+        const QString shown
+            = shortenedToken(token, { 13, 15, 41 }, [room](const QString& text) { return text.size() <= room; });
+        QCOMPARE(shown.count(u'\u2026'), 1);
+        QCOMPARE(shown.size(), room);
+        QVERIFY(token.startsWith(shown.section(u'\u2026', 0, 0)) && token.endsWith(shown.section(u'\u2026', 1)));
+    }
 }
 
 void LockListTest::aProblemSelectsItsLocks()

@@ -22,7 +22,9 @@ class BatchReleaseTest final : public QObject {
 private Q_SLOTS:
     void init();
     void cleanup();
-    void holdersAreCountedAndRisksStartUnchecked();
+    void onlyStoppedHoldersStartChecked();
+    void withoutStoppedHoldersOnlyRisksStartUnchecked();
+    void theCountIsDrawnOnceItIsNeeded();
     void aConnectedNameStartsUnchecked();
     void holdersAndAgesAreThoseOfTheList();
     void anEndedHoldHasNoAge();
@@ -44,6 +46,8 @@ private:
     [[nodiscard]] LockRecord read(const QByteArray& key) const;
     LockRecord take(const QByteArray& key, const QByteArray& token);
     QList<LockRecord> takeMany(int count, const QByteArray& process = "render-3:4121");
+    /// Four locks of unknown holders, two of a live process, two of a connected one, a leader and a possible lock.
+    QList<LockRecord> takeBystanders();
     /// Locks of a named client that has disconnected, as the watch knows them. Empty if it does not notice in time.
     QList<LockRecord> leaveBehind(int count);
     [[nodiscard]] qint64 keysLeft() const { return m_client->run({ "DBSIZE" }).number; }
@@ -117,40 +121,89 @@ void BatchReleaseTest::keepPictures(const QString& name) const
     }
 }
 
-void BatchReleaseTest::holdersAreCountedAndRisksStartUnchecked()
+QList<LockRecord> BatchReleaseTest::takeBystanders()
 {
-    QList<LockRecord> locks = leaveBehind(12);
-    QCOMPARE(locks.size(), 12);
-    locks += takeMany(3, "quiet-1:7");
+    QList<LockRecord> locks = takeMany(3, "quiet-1:7");
     locks += take("lock:anonymous", "7f9c2ba4e88f827d616045507605853e");
     locks += takeMany(2, "renewing-1:8");
     m_client->run({ "EXPIRE", locks.constLast().key, "7200" });
     locks += takeMany(2, "connected-1:9");
     m_client->run({ "CLIENT", "SETNAME", "connected-1:9" });
     locks += take("rq:scheduler-lock:default", "4242");
-    QCOMPARE(roleOf(locks.constLast()).role, LockRole::Leader);
     locks += take("session:81", "9b74c9897bac770ffc029102a200c5de");
-    QVERIFY(verdictOf(locks.constLast()) != Verdict::Lock);
+    return locks;
+}
+
+void BatchReleaseTest::onlyStoppedHoldersStartChecked()
+{
+    QList<LockRecord> locks = leaveBehind(12);
+    QCOMPARE(locks.size(), 12);
+    locks += takeBystanders();
 
     QVERIFY(m_live->open(locks));
-    QCOMPARE(m_live->dialog().findChild<QLabel*>(u"holderSummary"_s)->text().remove(u"(s)"_s).section(u" · "_s, 0, 0),
-        u"Holders: 1 dead (12 locks), 4 unknown (6 locks), 2 alive (4 locks)"_s);
+    QCOMPARE(
+        m_live->dialog().findChild<QLabel*>(u"holderSummary"_s)->text().remove(u"(s)"_s), u"Checked: 12 of 22 locks"_s);
     for (qsizetype i = 0; i < locks.size(); ++i)
-        QCOMPARE(m_live->review().at(i).excluded, i >= 16);
-    QVERIFY(visibleText(m_live->dialog()).contains(u"unknown state may still be running"));
+        QCOMPARE(m_live->review().at(i).excluded, i >= 12);
+    for (const HolderGroup& row : m_live->review().holders().groups()) {
+        QVERIFY(!row.evidence.isEmpty());
+        for (const qsizetype lock : row.locks)
+            QCOMPARE(m_live->review().holderStateAt(lock), row.state);
+    }
+    QCOMPARE(m_live->review().holders().groups().constFirst().state, Liveness::Gone);
+    QCOMPARE(m_live->review().holderStateAt(12), Liveness::Unknown);
+    QCOMPARE(m_live->review().holderStateAt(16), Liveness::Alive); // its process has renewed the other lock
     keepPictures(u"batch-holders"_s);
 
     // One click checks all locks of a holder, and the count has to be typed again.
-    m_live->code()->setText(u"16"_s);
+    m_live->code()->setText(u"12"_s);
     QVERIFY(m_live->canRelease());
     ReleaseListModel& list = m_live->dialog().findChild<ReleaseList*>()->locks();
     QVERIFY(list.setData(list.indexOfLock(16).parent(), Qt::Checked, Qt::CheckStateRole));
     QVERIFY(!m_live->canRelease());
     QVERIFY(visibleText(m_live->dialog()).contains(u"have live holders"));
-    m_live->confirm(u"18"_s);
+    m_live->confirm(u"14"_s);
     QVERIFY(m_live->waitForResults());
-    QCOMPARE(keysLeft(), 4);
-    QCOMPARE(m_client->run({ "EXISTS", locks.at(18).key, locks.at(20).key, locks.at(21).key }).number, 3);
+    QCOMPARE(keysLeft(), 8);
+    QCOMPARE(m_client->run({ "EXISTS", locks.at(12).key, locks.at(18).key, locks.at(21).key }).number, 3);
+}
+
+void BatchReleaseTest::withoutStoppedHoldersOnlyRisksStartUnchecked()
+{
+    const QList<LockRecord> locks = takeBystanders();
+    QCOMPARE(roleOf(locks.at(8)).role, LockRole::Leader);
+    QVERIFY(verdictOf(locks.at(9)) != Verdict::Lock);
+
+    QVERIFY(m_live->open(locks));
+    for (qsizetype i = 0; i < locks.size(); ++i)
+        QCOMPARE(m_live->review().at(i).excluded, i >= 4);
+    QVERIFY(visibleText(m_live->dialog()).contains(u"unknown state may still be running"));
+}
+
+void BatchReleaseTest::theCountIsDrawnOnceItIsNeeded()
+{
+    m_client->run({ "CLIENT", "SETNAME", "mail-2" });
+    QVERIFY(m_live->open(takeMany(12, "mail-2:77")));
+    QVERIFY(visibleText(m_live->dialog()).contains(u"Check the locks to force-release"));
+    QVERIFY(!m_live->code()->isVisible());
+
+    ReleaseListModel& list = m_live->dialog().findChild<ReleaseList*>()->locks();
+    QVERIFY(list.setData(list.indexOfLock(0).parent(), Qt::Checked, Qt::CheckStateRole));
+    const QLineEdit* code = m_live->code();
+    const auto isDrawn = [code] {
+        return code->isVisible() && code->height() >= code->minimumSizeHint().height()
+            && QRegion(code->rect()).subtracted(code->visibleRegion()).isEmpty();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isDrawn(), releasePatience);
+    keepPictures(u"batch-late-count"_s);
+
+    const auto* missing = m_live->dialog().findChild<QLabel*>(u"missingEntry"_s);
+    QCOMPARE(missing->text(), u"Type the count."_s);
+    m_live->reason()->clear();
+    QCOMPARE(missing->text(), u"Type a reason."_s);
+    m_live->reason()->setText(u"crashed"_s);
+    m_live->code()->setText(u"12"_s);
+    QVERIFY(missing->text().isEmpty() && m_live->canRelease());
 }
 
 void BatchReleaseTest::aConnectedNameStartsUnchecked()
@@ -162,7 +215,7 @@ void BatchReleaseTest::aConnectedNameStartsUnchecked()
         for (int i = 0; i < 2 * count; ++i)
             QCOMPARE(m_live->review().at(i).excluded, i < count);
         // The connection may belong to another process of that name.
-        QCOMPARE(m_live->review().holderStateAt(0), HolderState::Unknown);
+        QCOMPARE(m_live->review().holderStateAt(0), Liveness::Unknown);
         QVERIFY(visibleText(m_live->dialog()).contains(u"release only the locks whose holders have stopped"));
     }
     keepPictures(u"batch-connected"_s);

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/ledger/earlierholders.h"
+#include "support/assessedlocks.h"
+
+#include <QTest>
+#include <numeric>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+constexpr Milliseconds longLease = 30min;
+constexpr Milliseconds usualPeriod = 20s;
+
+/// Locks that a watch has seen renewed, with the rhythms that it would report.
+struct RenewedLocks : AssessedLocks {
+    /// The last of these renewal intervals ended `ago`. A reading has found no renewal since.
+    void putRenewed(const QByteArray& key, Milliseconds ago, const QList<Milliseconds>& intervals)
+    {
+        SteadyTime at = clock.now() - ago - std::accumulate(intervals.begin(), intervals.end(), 0ms);
+        LockRecord& lock = put(key, "7f9c2ba4e88f827d6160" + key.toHex(), (longLease - ago).count());
+        lock.firstSeen = at;
+        lock.lease = longLease;
+        lock.renewals = quint16(intervals.size() + 1);
+
+        auto rhythm = rhythmWithBeat(nullptr, { at, 1, qint32(longLease.count()) }, false);
+        for (const Milliseconds interval : intervals)
+            rhythm = rhythmWithBeat(rhythm.get(), { at += interval, 1, qint32(longLease.count()) }, false);
+        RenewalRhythm read = *(rhythmSeenUntil(*rhythm, clock.now()) ? rhythmSeenUntil(*rhythm, clock.now()) : rhythm);
+        if (ago > silenceOf(Milliseconds(read.periodMs)))
+            read.silentAfter = read.lastBeat;
+        lock.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(read));
+    }
+    void putSteady(const QByteArray& key, Milliseconds ago, Milliseconds period = usualPeriod)
+    {
+        putRenewed(key, ago, QList(4, period));
+    }
+
+    /// The number of locks of each warning.
+    [[nodiscard]] QList<qsizetype> warnings()
+    {
+        for (int round = 0; round < 2; ++round) {
+            clock.advance(1s);
+            publish();
+        }
+        QList<qsizetype> sizes;
+        const ProblemReport report = diagnose(nullptr);
+        for (const Problem& problem : report.problems) {
+            if (problem.severity != TraceSeverity::Info)
+                sizes += problem.keys.size();
+        }
+        return sizes;
+    }
+};
+
+} // namespace
+
+/// The state of holders whose leases outlast them, and the problem that several of them make.
+class HolderStatesTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theStateFollowsTheMissedRenewals_data();
+    void theStateFollowsTheMissedRenewals();
+    void onlyACommonStopIsAProblem_data();
+    void onlyACommonStopIsAProblem();
+    void aHostsLocksAreOneProblem();
+    void theStuckFilterWaitsForHalfOfTheLease();
+    void aStopWaitsForItsLastLocks();
+    void irregularJobsDoNotStopTogether();
+    void aRenewalLeavesTheStop();
+    void earlierHostsAreNamedOnce();
+};
+
+void HolderStatesTest::theStateFollowsTheMissedRenewals_data()
+{
+    QTest::addColumn<int>("periodSeconds");
+    QTest::addColumn<int>("quietSeconds");
+    QTest::addColumn<QString>("state");
+    QTest::newRow("on time") << 20 << 19 << u"alive"_s;
+    QTest::newRow("two missed") << 20 << 55 << u"unknown"_s;
+    QTest::newRow("three missed") << 20 << 75 << u"silent"_s;
+    QTest::newRow("many missed within 15 s") << 1 << 12 << u"unknown"_s;
+    QTest::newRow("many missed after 15 s") << 1 << 16 << u"silent"_s;
+}
+
+void HolderStatesTest::theStateFollowsTheMissedRenewals()
+{
+    QFETCH(int, periodSeconds);
+    QFETCH(int, quietSeconds);
+    RenewedLocks locks;
+    locks.putSteady("lock:import", std::chrono::seconds(quietSeconds), std::chrono::seconds(periodSeconds));
+    const Assessment verdict = locks.verdict("lock:import");
+    QTEST(QString(livenessName(verdict.liveness)), "state");
+    QVERIFY(!verdict.isWarning());
+}
+
+void HolderStatesTest::onlyACommonStopIsAProblem_data()
+{
+    QTest::addColumn<QList<int>>("quietSeconds");
+    QTest::addColumn<QList<int>>("periodSeconds");
+    QTest::addColumn<QList<qsizetype>>("warnings");
+    const QList<qsizetype> none;
+    QTest::newRow("three") << QList { 80, 88, 96 } << QList { 20, 20, 20 } << QList<qsizetype> { 3 };
+    QTest::newRow("two") << QList { 80, 88 } << QList { 20, 20 } << none;
+    QTest::newRow("at different times") << QList { 80, 130, 180 } << QList { 20, 20, 20 } << none;
+    QTest::newRow("different periods") << QList { 200, 201, 202 } << QList { 10, 20, 40 } << none;
+    QTest::newRow("beside an older pause")
+        << QList { 80, 88, 96, 300 } << QList { 20, 20, 20, 20 } << QList<qsizetype> { 3 };
+    QTest::newRow("two hosts") << QList { 80, 85, 90, 300, 305, 310 } << QList(6, 20) << QList<qsizetype> { 3, 3 };
+}
+
+void HolderStatesTest::onlyACommonStopIsAProblem()
+{
+    QFETCH(QList<int>, quietSeconds);
+    QFETCH(QList<int>, periodSeconds);
+    RenewedLocks locks;
+    for (qsizetype i = 0; i < quietSeconds.size(); ++i) {
+        locks.putSteady("lock:shard:" + QByteArray::number(i), std::chrono::seconds(quietSeconds.at(i)),
+            std::chrono::seconds(periodSeconds.at(i)));
+    }
+    QTEST(locks.warnings(), "warnings");
+}
+
+void HolderStatesTest::aHostsLocksAreOneProblem()
+{
+    RenewedLocks locks;
+    for (int i = 0; i < 50; ++i) {
+        const QByteArray name = i % 2 == 0 ? "lock:partition:" : "lock:tenant:";
+        locks.putSteady(name + QByteArray::number(i), 75s + i * 390ms);
+        locks.putSteady(name + QByteArray::number(100 + i), i * 390ms);
+    }
+    QCOMPARE(locks.warnings(), QList<qsizetype> { 50 });
+    QCOMPARE(locks.verdict("lock:partition:0").liveness, Liveness::Silent);
+    QCOMPARE(locks.verdict("lock:partition:100").liveness, Liveness::Alive);
+}
+
+void HolderStatesTest::theStuckFilterWaitsForHalfOfTheLease()
+{
+    RenewedLocks locks;
+    for (int i = 0; i < 3; ++i) {
+        locks.putSteady("lock:early:" + QByteArray::number(i), 80s);
+        locks.putSteady("lock:late:" + QByteArray::number(i), 16min);
+    }
+    QCOMPARE(locks.warnings(), QList<qsizetype>({ 3, 3 }));
+
+    const auto selects = [&locks](const QString& filter, const QByteArray& key) {
+        return LockFilter::parse(filter).accepts(locks.shown(key), locks.clock.now());
+    };
+    QVERIFY(selects(u"stuck:"_s, "lock:late:0"));
+    QVERIFY(!selects(u"stuck:"_s, "lock:early:0"));
+    QVERIFY(selects(u"stuck:abandoned"_s, "lock:early:0"));
+}
+
+void HolderStatesTest::aStopWaitsForItsLastLocks()
+{
+    RenewedLocks locks;
+    for (const int seconds : { 75, 74, 73, 57 })
+        locks.putSteady("lock:shard:" + QByteArray::number(seconds), std::chrono::seconds(seconds));
+    QCOMPARE(locks.warnings(), QList<qsizetype>());
+
+    locks.clock.advance(14s);
+    locks.remove("lock:shard:57");
+    locks.putSteady("lock:shard:57", 73s);
+    QCOMPARE(locks.warnings(), QList<qsizetype> { 4 });
+}
+
+void HolderStatesTest::irregularJobsDoNotStopTogether()
+{
+    RenewedLocks locks;
+    for (int i = 0; i < 5; ++i)
+        locks.putRenewed("lock:batch:" + QByteArray::number(i), 30s + i * 100ms, { 1s, 6s, 2s, 9s, 3s });
+    QCOMPARE(locks.warnings(), QList<qsizetype>());
+}
+
+void HolderStatesTest::aRenewalLeavesTheStop()
+{
+    RenewedLocks locks;
+    for (int i = 0; i < 4; ++i)
+        locks.putSteady("lock:shard:" + QByteArray::number(i), 80s);
+    QCOMPARE(locks.warnings(), QList<qsizetype> { 4 });
+
+    LockRecord& renewed = locks.edit("lock:shard:0");
+    renewed.deadline = locks.clock.now() + longLease;
+    const SeenRenewal beat { locks.clock.now(), 1, qint32(longLease.count()) };
+    renewed.extras.set(&LockExtras::rhythm, rhythmWithBeat(renewed.extras->rhythm.get(), beat, false));
+    QCOMPARE(locks.warnings(), QList<qsizetype> { 3 });
+    QCOMPARE(locks.verdict("lock:shard:0").liveness, Liveness::Alive);
+}
+
+void HolderStatesTest::earlierHostsAreNamedOnce()
+{
+    const auto clientAt = [](const QByteArray& address) {
+        TracedClient client;
+        client.address = address;
+        return client;
+    };
+    QList<TracedClient> known;
+    QVERIFY(addEarlierHolders(known, { clientAt("10.0.4.31:4000"), clientAt("10.0.4.32:4000") }));
+    QVERIFY(!addEarlierHolders(known, { clientAt("10.0.4.31:4001") }));
+    QCOMPARE(earlierHostsText(known), u"10.0.4.31, 10.0.4.32"_s);
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::HolderStatesTest)
+#include "table/lockfilter.h"
+#include "tst_holderstates.moc"
