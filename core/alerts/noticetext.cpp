@@ -5,6 +5,7 @@
 #include "alerts/alerttext.h"
 #include "assessment/card/cardsentences.h"
 #include "assessment/holdage.h"
+#include "assessment/holdertext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
@@ -429,8 +430,13 @@ Notice NoticeWriter::write()
 QString whoHolds(const LockRecord& record)
 {
     // The holders of a deadlock differ, but its locks have one cause.
-    if (record.extras->evidence && assess(record).problem == ProblemKind::Deadlock)
+    const Assessment verdict = record.extras->evidence ? assess(record) : Assessment();
+    if (verdict.problem == ProblemKind::Deadlock)
         return {};
+    // A host that stops has used many connections.
+    if (verdict.isStopEarly)
+        return processOrHostName(record);
+
     static const QString between = QStringLiteral(" · ");
     const QString owner = record.extras->owner.section(between, 0, 0);
     const bool isNumber = owner.startsWith(QLatin1StringView("pid ")) || owner.startsWith(QLatin1StringView("thread "))

@@ -99,6 +99,9 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
     // The holder must either renew the lock or lose it.
     if (record.remaining(now) <= time.limit - time.elapsed)
         return true;
+    // The locks of a stopped holder fall silent one by one, and the report must have them all.
+    if (verdict.liveness == Liveness::Unknown && verdict.mayStillRenew() && verdict.wasRenewed)
+        return true;
     const bool isRenewalDue = verdict.isContended || verdict.renewalInterval > 0ms || habitsOf(record.family).lease;
     return isRenewalDue && verdict.liveness == Liveness::Unknown
         && verdict.quietFor + record.remaining(now) <= longestAwaitedLease;

@@ -98,7 +98,7 @@ QString stoppedHolderSentence(const Problem& problem, const CardContext& context
                 : ProblemCellText::tr("%1 stopped renewing %2 at %3."))
                        .arg(name, problemSubject(problem), time);
     }
-    const bool hasWaiters = problem.isContended && problem.verdict.evidenceAge.count() == 0;
+    const bool hasWaiters = problem.isContended && problem.verdict.evidenceAge <= threshold::freshWaiters;
     return hasWaiters ? ProblemCellText::tr("%1 Other clients want these locks.").arg(sentence) : sentence;
 }
 

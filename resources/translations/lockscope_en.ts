@@ -232,6 +232,20 @@
             <numerusform>at least %n clients were waiting</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n renewals missed in %1</source>
+        <translation>
+            <numerusform>%n renewal missed in %1</numerusform>
+            <numerusform>%n renewals missed in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempts were refused within %1, and the lock was never released.</source>
+        <translation>
+            <numerusform>%n attempt was refused within %1, and the lock was never released.</numerusform>
+            <numerusform>%n attempts were refused within %1, and the lock was never released.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditWindow</name>
@@ -1049,6 +1063,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::GroupRows</name>
+    <message numerus="yes">
+        <source>%Ln holders</source>
+        <translation>
+            <numerusform>%Ln holder</numerusform>
+            <numerusform>%Ln holders</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::HeldLocksQuestion</name>
     <message numerus="yes">
         <source>and %Ln more</source>
@@ -1341,13 +1365,6 @@
 <context>
     <name>lockscope::ReleaseHeading</name>
     <message numerus="yes">
-        <source>%Ln locks are unchecked</source>
-        <translation>
-            <numerusform>%Ln lock is unchecked</numerusform>
-            <numerusform>%Ln locks are unchecked</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln locks have a new holder and are skipped</source>
         <translation>
             <numerusform>%Ln lock has a new holder and is skipped</numerusform>
@@ -1359,6 +1376,13 @@
         <translation>
             <numerusform>%Ln lock</numerusform>
             <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checked: %L1 of %Ln locks</source>
+        <translation>
+            <numerusform>Checked: %L1 of %Ln lock</numerusform>
+            <numerusform>Checked: %L1 of %Ln locks</numerusform>
         </translation>
     </message>
 </context>
@@ -1386,16 +1410,6 @@
         <translation>
             <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
             <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ReleaseReview</name>
-    <message numerus="yes">
-        <source> (%Ln locks)</source>
-        <translation>
-            <numerusform> (%Ln lock)</numerusform>
-            <numerusform> (%Ln locks)</numerusform>
         </translation>
     </message>
 </context>

@@ -4621,6 +4621,83 @@
         <source>Check whether the client sleeps for the TTL that it reads. If so, limit its pause between attempts, or make sure that a release wakes it.</source>
         <translation>请检查该客户端是否按读到的 TTL 休眠。如果是，请限制两次尝试之间的间隔，或确保释放锁时能唤醒它。</translation>
     </message>
+    <message>
+        <source>no sign for at least %1</source>
+        <translation>至少 %1没有活动</translation>
+    </message>
+    <message>
+        <source>no renewal seen</source>
+        <translation>未观察到续期</translation>
+    </message>
+    <message>
+        <source>renewed within %1</source>
+        <translation>%1内续期过</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n renewals missed in %1</source>
+        <translation>
+            <numerusform>%1内错过了 %n 次续期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>renewed %1 ago</source>
+        <translation>%1前续期</translation>
+    </message>
+    <message>
+        <source>last active %1 ago</source>
+        <translation>最后活动于 %1前</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation>存活</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已消失</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The server has not confirmed the lock</source>
+        <translation>服务器尚未确认该锁</translation>
+    </message>
+    <message>
+        <source>its pod no longer exists</source>
+        <translation>其 Pod 已不存在</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开连接</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between remarks</comment>
+        <translation>；</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempts were refused within %1, and the lock was never released.</source>
+        <translation>
+            <numerusform>%1内有 %n 次尝试被拒绝，且该锁从未被释放。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One long job may hold the lock, and keep it by writing a new value.</source>
+        <translation>可能是一个长任务持有该锁，并通过写入新值来保持它。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is running and making progress.</source>
+        <translation>请检查持有者是否在运行且有进展。</translation>
+    </message>
+    <message>
+        <source>%1; may be connected</source>
+        <translation>%1；可能仍在连接</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -5912,6 +5989,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Diagnose the lock to see whether its holder is active and who is waiting.</source>
         <translation>诊断该锁，以查看持有者是否活跃以及谁在等待。</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>此前</translation>
+    </message>
+    <message>
+        <source>held by %1</source>
+        <translation>由 %1 持有</translation>
     </message>
 </context>
 <context>
@@ -15762,6 +15847,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Nothing was sent.</source>
         <translation>未发送任何命令。</translation>
     </message>
+    <message>
+        <source>Check the locks to force-release</source>
+        <translation>请勾选要强制释放的锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GoToTimeDialog</name>
@@ -15928,6 +16017,20 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Not observed</source>
         <translation>未观测</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln holders</source>
+        <translation>
+            <numerusform>%Ln 个持有者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>≥ %L1 waiting</source>
+        <translation>≥ %L1 个在等待</translation>
+    </message>
+    <message>
+        <source>clients probably waiting</source>
+        <translation>可能有客户端在等待</translation>
     </message>
 </context>
 <context>
@@ -18673,10 +18776,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>锁 %1，%2，%3，%4，已持有 %5</translation>
     </message>
     <message>
-        <source>The lock&apos;s state. This column sorts by severity, then by age.</source>
-        <translation>锁的状态。此列先按严重程度排序，再按持有时长排序。</translation>
-    </message>
-    <message>
         <source>The lock library that Lockscope detected.</source>
         <translation>Lockscope 识别出的锁组件。</translation>
     </message>
@@ -18731,6 +18830,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>refused</source>
         <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s state. This column sorts by severity. Locks with waiters and small groups come next.</source>
+        <translation>锁的状态。此列按严重程度排序，其后是有等待者的锁和小型锁组。</translation>
     </message>
 </context>
 <context>
@@ -20772,6 +20875,22 @@ To declare what is normal for some keys, add lines like these to
         <source>The finding about %1 applied until %2.</source>
         <translation>关于 %1 的发现在 %2 之前适用。</translation>
     </message>
+    <message>
+        <source>%1 stopped being renewed at %2.</source>
+        <translation>%1 于 %2 停止续期。</translation>
+    </message>
+    <message>
+        <source>%1 stopped renewing %2 at %3, and has disconnected.</source>
+        <translation>%1 于 %3 停止为 %2 续期，且已断开连接。</translation>
+    </message>
+    <message>
+        <source>%1 stopped renewing %2 at %3.</source>
+        <translation>%1 于 %3 停止为 %2 续期。</translation>
+    </message>
+    <message>
+        <source>%1 Other clients want these locks.</source>
+        <translation>%1其他客户端需要这些锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ProblemControl</name>
@@ -21866,15 +21985,21 @@ To declare what is normal for some keys, add lines like these to
         <source>Type this part of the key: %1</source>
         <translation>请输入键的这一部分：%1</translation>
     </message>
+    <message>
+        <source>Type a reason.</source>
+        <translation>请输入原因。</translation>
+    </message>
+    <message>
+        <source>Type the count.</source>
+        <translation>请输入数量。</translation>
+    </message>
+    <message>
+        <source>Type part of the key.</source>
+        <translation>请输入键的一部分。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseHeading</name>
-    <message numerus="yes">
-        <source>%Ln locks are unchecked</source>
-        <translation>
-            <numerusform>%Ln 个锁未勾选</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln locks have a new holder and are skipped</source>
         <translation>
@@ -21892,10 +22017,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>PRODUCTION. %1</source>
         <translation>生产环境。%1</translation>
-    </message>
-    <message>
-        <source>No lock is checked. Live or connected holders, leaders and possible locks start unchecked.</source>
-        <translation>未勾选任何锁。存活或仍在连接的持有者、领导者和疑似锁默认不勾选。</translation>
     </message>
     <message>
         <source>Force-release a lock</source>
@@ -21930,6 +22051,16 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Select the new holder, or cancel.</source>
         <translation>请选择新持有者，或取消操作。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Checked: %L1 of %Ln locks</source>
+        <translation>
+            <numerusform>已勾选：%Ln 个锁中的 %L1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No lock is checked. Holders that may still run, leaders and possible locks start unchecked.</source>
+        <translation>未勾选任何锁。可能仍在运行的持有者、领导者锁和疑似锁默认不勾选。</translation>
     </message>
 </context>
 <context>
@@ -22009,10 +22140,6 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 of %2 holders</source>
         <translation>%2 个持有者中的 %1 个</translation>
     </message>
-    <message>
-        <source>Unidentified holders</source>
-        <translation>身份不明的持有者</translation>
-    </message>
     <message numerus="yes">
         <source>%1 (%Ln locks)</source>
         <translation>
@@ -22026,14 +22153,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>DB</source>
         <translation>库</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
     </message>
     <message>
         <source>TTL</source>
@@ -22050,6 +22169,26 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: may be connected</source>
         <translation>已跳过：可能仍在连接</translation>
+    </message>
+    <message>
+        <source>skipped: may have paused</source>
+        <translation>已跳过：可能只是暂停</translation>
+    </message>
+    <message>
+        <source>skipped: may be running</source>
+        <translation>已跳过：可能仍在运行</translation>
+    </message>
+    <message>
+        <source>Not identified</source>
+        <translation>未识别</translation>
+    </message>
+    <message>
+        <source>Evidence and token</source>
+        <translation>证据和令牌</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -22307,28 +22446,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%L1 个%2</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>alive</source>
-        <translation>存活</translation>
-    </message>
-    <message numerus="yes">
-        <source> (%Ln locks)</source>
-        <translation>
-            <numerusform>（%Ln 个锁）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Holders: %1</source>
-        <translation>持有者：%1</translation>
-    </message>
-    <message>
         <source>The holders of the checked locks appear to have stopped.</source>
         <translation>已勾选的锁的持有者似乎均已停止。</translation>
     </message>
@@ -22359,6 +22476,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The lock may now have your token %1.</source>
         <translation>该锁现在可能带有您的令牌 %1。</translation>
+    </message>
+    <message>
+        <source>Silent holders may still be running, and are not notified.</source>
+        <translation>无活动的持有者可能仍在运行，且不会收到通知。</translation>
     </message>
 </context>
 <context>
@@ -28705,6 +28826,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Press Ctrl+B to show them.</source>
         <translation>按 Ctrl+B 显示。</translation>
+    </message>
+    <message>
+        <source>No holder is known. Diagnose may find them.</source>
+        <translation>持有者均未知。“诊断”或许能找到它们。</translation>
     </message>
 </context>
 <context>

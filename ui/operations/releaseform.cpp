@@ -32,8 +32,10 @@ ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isP
     m_ticket->setAccessibleName(tr("Ticket"));
     m_ticketTitle->setBuddy(m_ticket);
     buildCode();
-    if (isBatch)
+    if (isBatch) {
         buildRate(order.perSecond);
+        reserveCodeRow();
+    }
 
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setColumnStretch(1, 1);
@@ -64,32 +66,36 @@ void ReleaseForm::buildRate(double perSecond)
     m_rate->setValue(perSecond);
     m_rateTitle = new QLabel(tr("Rate li&mit:"), this);
     m_rateTitle->setBuddy(m_rate);
+}
+
+// The count comes and goes with the check boxes, and must move neither the list nor the buttons.
+void ReleaseForm::reserveCodeRow()
+{
     m_codeHint->setWordWrap(false);
+    for (QWidget* part : { static_cast<QWidget*>(m_codeTitle), m_codeRow }) {
+        QSizePolicy policy = part->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        part->setSizePolicy(policy);
+    }
 }
 
 void ReleaseForm::placeFields(bool areTitlesAbove)
 {
     m_areTitlesAbove = areTitlesAbove;
     int row = 0;
-    const auto place = [&](QWidget* title, QWidget* field, int columns) {
+    const auto place = [&](QWidget* title, QWidget* field) {
+        const int columns = areTitlesAbove ? 2 : 1;
         m_grid->removeWidget(title);
         m_grid->removeWidget(field);
-        m_grid->addWidget(title, areTitlesAbove ? row++ : row, 0, 1, areTitlesAbove ? 2 : 1);
-        m_grid->addWidget(field, row++, areTitlesAbove ? 0 : 1, 1, areTitlesAbove ? 2 : columns);
+        m_grid->addWidget(title, areTitlesAbove ? row++ : row, 0, 1, columns);
+        m_grid->addWidget(field, row++, areTitlesAbove ? 0 : 1, 1, columns);
     };
 
-    place(m_reasonTitle, m_reason, 1);
-    if (!m_rate) {
-        place(m_codeTitle, m_codeRow, 1);
-        place(m_ticketTitle, m_ticket, 1);
-        return;
-    }
-
-    // The count comes and goes with the check boxes. Beside the reason, it moves neither the list nor the buttons.
-    m_grid->addWidget(m_codeTitle, 0, 2);
-    m_grid->addWidget(m_codeRow, 0, 3);
-    place(m_ticketTitle, m_ticket, 3);
-    place(m_rateTitle, m_rate, 3);
+    place(m_reasonTitle, m_reason);
+    place(m_codeTitle, m_codeRow);
+    place(m_ticketTitle, m_ticket);
+    if (m_rate)
+        place(m_rateTitle, m_rate);
 }
 
 void ReleaseForm::follow(const ReleaseReview& review, const ReleaseTally& tally)

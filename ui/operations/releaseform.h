@@ -39,6 +39,7 @@ Q_SIGNALS:
 private:
     void buildCode();
     void buildRate(double perSecond);
+    void reserveCodeRow();
     void placeFields(bool areTitlesAbove);
 
     ReleaseChallenge m_challenge;

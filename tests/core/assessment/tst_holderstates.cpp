@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/ledger/earlierholders.h"
 #include "support/assessedlocks.h"
+#include "table/lockfilter.h"
 
 #include <QTest>
+
 #include <numeric>
 
 using namespace Qt::StringLiterals;
@@ -36,7 +38,7 @@ struct RenewedLocks : AssessedLocks {
     }
     void putSteady(const QByteArray& key, Milliseconds ago, Milliseconds period = usualPeriod)
     {
-        putRenewed(key, ago, QList(4, period));
+        putRenewed(key, ago, QList<Milliseconds>(4, period));
     }
 
     /// The number of locks of each warning.
@@ -109,7 +111,7 @@ void HolderStatesTest::onlyACommonStopIsAProblem_data()
     QTest::newRow("different periods") << QList { 200, 201, 202 } << QList { 10, 20, 40 } << none;
     QTest::newRow("beside an older pause")
         << QList { 80, 88, 96, 300 } << QList { 20, 20, 20, 20 } << QList<qsizetype> { 3 };
-    QTest::newRow("two hosts") << QList { 80, 85, 90, 300, 305, 310 } << QList(6, 20) << QList<qsizetype> { 3, 3 };
+    QTest::newRow("two hosts") << QList { 80, 85, 90, 300, 305, 310 } << QList<int>(6, 20) << QList<qsizetype> { 3, 3 };
 }
 
 void HolderStatesTest::onlyACommonStopIsAProblem()
@@ -206,5 +208,4 @@ void HolderStatesTest::earlierHostsAreNamedOnce()
 } // namespace lockscope
 
 QTEST_GUILESS_MAIN(lockscope::HolderStatesTest)
-#include "table/lockfilter.h"
 #include "tst_holderstates.moc"

@@ -550,6 +550,7 @@ void LockListTest::anUnattendedListShowsNewLocks()
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
     ui.window.model()->foldBrief(false);
+    ui.view->scrollTo(ui.model->index(ui.rowOf(u"lock:order:10"_s), 0), QAbstractItemView::PositionAtTop);
     ui.click(u"lock:order:10"_s);
     const int pointed = ui.rowOf(u"lock:order:10"_s);
     pointAt(*ui.view, cellCenter(*ui.view, pointed));
