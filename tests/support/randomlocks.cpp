@@ -77,12 +77,13 @@ LockDelta RandomLocks::next(int changes)
     return delta;
 }
 
-std::vector<LockId> RandomLocks::sorted(const LockFilter& filter, LockSort sort, SteadyTime now) const
+std::vector<LockId> RandomLocks::sorted(
+    const LockFilter& filter, LockSort sort, SteadyTime now, const RowProminence* prominence) const
 {
     std::vector<LockRecord> rows;
     std::copy_if(m_locks.begin(), m_locks.end(), std::back_inserter(rows),
         [&](const LockRecord& lock) { return filter.accepts(lock, now); });
-    const LockOrder order(sort);
+    const LockOrder order(sort, prominence);
     std::sort(rows.begin(), rows.end(), [&](const auto& a, const auto& b) { return order.less(a, b); });
     std::vector<LockId> ids;
     std::transform(rows.begin(), rows.end(), std::back_inserter(ids), [](const auto& lock) { return lock.id; });

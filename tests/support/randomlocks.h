@@ -18,7 +18,8 @@ public:
     [[nodiscard]] LockDelta next(int changes);
     [[nodiscard]] const std::vector<LockRecord>& all() const { return m_locks; }
     /// What a table has to show, worked out anew from all locks.
-    [[nodiscard]] std::vector<LockId> sorted(const LockFilter& filter, LockSort sort, SteadyTime now) const;
+    [[nodiscard]] std::vector<LockId> sorted(
+        const LockFilter& filter, LockSort sort, SteadyTime now, const RowProminence* prominence = nullptr) const;
 
 private:
     [[nodiscard]] int below(int limit);

@@ -94,8 +94,9 @@ void ListRowsTest::groupsFollowRandomChanges()
         if (step == 0)
             continue;
 
-        QCOMPARE(rows.count() - rows.sections().sections().size(), qsizetype(traffic.all().size()));
         QList<ListSection> sections = rows.sections().sections();
+        QCOMPARE(
+            rows.count() - std::ranges::count(sections, false, &ListSection::isPlain), qsizetype(traffic.all().size()));
         if (sort == LockSort { isByHolder ? LockColumn::Owner : LockColumn::Key, Qt::DescendingOrder })
             std::ranges::reverse(sections);
         const bool hasProblemsFirst = isByHolder && sort.column == LockColumn::State;
@@ -106,7 +107,8 @@ void ListRowsTest::groupsFollowRandomChanges()
             const LockRecord* lock = rows.recordAt(row);
             QVERIFY(lock ? rows.rowOf(lock->id) == row : rows.groupAt(row)->held > 0);
             QVERIFY(!lock || listGroupOf(*lock, grouping) == rows.sections().sectionAt(row)->group);
-            QVERIFY(!lock || rows.groupAt(row - 1) || LockOrder(sort).less(*rows.recordAt(row - 1), *lock));
+            const bool startsGroup = row <= rows.sections().sectionAt(row)->firstLockRow();
+            QVERIFY(startsGroup || LockOrder(sort, &view.rows()->prominence()).less(*rows.recordAt(row - 1), *lock));
         }
     }
 }
@@ -209,7 +211,7 @@ void ListRowsTest::aHolderHasItsWorstLockAndItsTracedName()
     for (const LockColumn column : { LockColumn::State, LockColumn::Key }) {
         LockView view;
         ListRows rows(view);
-        change(view, { lockOf(0, "04d3b46a"), traced, stuck });
+        change(view, { lockOf(0, "04d3b46a"), lockOf(3, "04d3b46a"), traced, stuck });
         LockArrangement job = view.beginArrangement({}, { column, Qt::DescendingOrder }, {}, ListGrouping::Holder);
         arrange(job);
         view.carryOut(view.adopt(std::move(job), {}));

@@ -107,7 +107,7 @@ void TestLockView::followsRandomDeltas()
         if (step % 3 == 0)
             continue;
         view.carryOut(view.plan(start));
-        QCOMPARE(shownOrder(view), locks.sorted(compiled, sort, start));
+        QCOMPARE(shownOrder(view), locks.sorted(compiled, sort, start, &view.rows()->prominence()));
         QCOMPARE(view.totalCount(), qsizetype(locks.all().size()));
         QVERIFY(!view.hasPendingStructure());
     }
