@@ -4,6 +4,7 @@
 #include "assessment/earlierage.h"
 #include "assessment/holdidentity.h"
 #include "base/config/typedbytes.h"
+#include "locks/renewedtoken.h"
 #include "recording/recordedlock.h"
 
 namespace lockscope {
@@ -133,7 +134,7 @@ bool hasSameHolder(const LockRecord& before, const LockRecord& now)
         return isFingerprint(print) && print == shownPrint(tokenPrintOf(token));
     };
     return before.hasToken == now.hasToken
-        && (before.token == now.token || isPrintOf(before.token, now.token) || isPrintOf(now.token, before.token));
+        && (continuesToken(before, now) || isPrintOf(before.token, now.token) || isPrintOf(now.token, before.token));
 }
 
 Sameness compareWithEarlier(const LockRecord& before, const LockRecord& now)

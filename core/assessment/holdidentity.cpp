@@ -4,6 +4,7 @@
 #include "base/text/letters.h"
 #include "families/familyregistry.h"
 #include "families/model/bytetests.h"
+#include "families/model/ownerfield.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "families/separatelocks.h"
@@ -111,6 +112,13 @@ bool haveCommonToken(const HoldIdentity& one, const HoldIdentity& other)
     return std::ranges::any_of(one.tokenIds, [&other](quint64 id) { return other.tokenIds.contains(id); });
 }
 
+/// Whether `other` was observed while a watch followed `followed`, whose token was another one at that time.
+bool spansObservation(const HoldIdentity& followed, const HoldIdentity& other)
+{
+    return followed.rewritesSince != unknownTime && other.observedAt >= followed.rewritesSince
+        && other.observedAt <= followed.observedAt;
+}
+
 bool hasUnchangedTtl(const HoldIdentity& earlier, const HoldIdentity& later)
 {
     return earlier.deadline && later.deadline && earlier.deadline != noDeadline && later.deadline != noDeadline
@@ -151,6 +159,17 @@ TokenScope tokenScopeOf(QByteArrayView token, KeyType type, FamilyId family)
     return scopeOfValue(token);
 }
 
+bool rewritesTokenToRenew(const LockRecord& record)
+{
+    if (record.type != KeyType::String || !record.hasToken)
+        return false;
+
+    // Every deadline of this hold was in the future when the hold was first seen, even if it has passed by now.
+    const Clock& clock = SystemClock::instance();
+    const auto followedFor = std::chrono::duration_cast<Milliseconds>(clock.now() - record.firstSeen);
+    return !holdPartsOf(record.token, clock.wallNow().toMSecsSinceEpoch() - followedFor.count()).isEmpty();
+}
+
 HoldIdentity holdIdentityOf(const LockRecord& record, const QList<ServerIdentity>& servers)
 {
     HoldIdentity hold { servers, record.database, record.key, { traceTokenId(record.token) } };
@@ -167,6 +186,8 @@ HoldIdentity holdIdentityOf(const LockRecord& record, const QList<ServerIdentity
     hold.deadline = record.deadline;
     hold.isRenewed = record.renewals > 0;
     hold.watched = record.id;
+    if (hold.isRenewed && rewritesTokenToRenew(record))
+        hold.rewritesSince = record.firstSeen;
     if (record.heldBound(record.verifiedAt) == HeldBound::Exact)
         hold.acquiredAt = record.acquiredAt;
     // With a token that recurs, a new acquisition looks like a renewal.
@@ -184,8 +205,13 @@ bool isSameDeployment(const QList<ServerIdentity>& then, const QList<ServerIdent
 
 Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later)
 {
-    if (earlier.database != later.database || earlier.key != later.key || !haveCommonToken(earlier, later))
+    if (earlier.database != later.database || earlier.key != later.key)
         return Sameness::Different;
+    if (!haveCommonToken(earlier, later)) {
+        const bool isRenewal = (spansObservation(later, earlier) || spansObservation(earlier, later))
+            && isSameDeployment(earlier.servers, later.servers);
+        return isRenewal ? Sameness::Same : Sameness::Different;
+    }
     if (!isSameDeployment(earlier.servers, later.servers) && !isSameDeployment(later.servers, earlier.servers)) {
         // A restart with persistence keeps the key, but so does a copy of the data on another server.
         const bool mayBeRestored = identifiesHold(later.scope) || hasUnchangedTtl(earlier, later);

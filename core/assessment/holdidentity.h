@@ -25,6 +25,9 @@ enum class TokenScope : quint8 {
 /// Whether the next hold of the key probably has another token. Only TokenScope::Timed guarantees that.
 [[nodiscard]] inline bool identifiesHold(TokenScope scope) { return scope >= TokenScope::Random; }
 
+/// Whether the token has a random part and a time that renewals rewrite, as holdPartsOf() defines it.
+[[nodiscard]] bool rewritesTokenToRenew(const LockRecord& record);
+
 /// Two readings of one deadline differ by the latency of the connection.
 inline constexpr Milliseconds holdTolerance { 1000 };
 
@@ -44,6 +47,8 @@ struct HoldIdentity {
     bool wasContended = false; ///< other clients kept accessing the key
     bool wasRewritten = false; ///< the key has no TTL, and was written again with the same token
     bool isRenewed = false; ///< the holder is known to renew the lock
+    /// For a hold whose renewals rewrite its token (holdPartsOf()): since when a watch has followed it.
+    SteadyTime rewritesSince = unknownTime;
     qint64 storedMs = 0; ///< LockHolder::storedMs
     LockId watched {}; ///< the record of a watch that would have noticed the end of this hold
 };

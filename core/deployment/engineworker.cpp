@@ -29,6 +29,8 @@
 #include "watch/holds/holdhistory.h"
 #include "watch/load/deltainterval.h"
 
+#include <QPointer>
+
 namespace lockscope {
 
 namespace {
@@ -267,6 +269,11 @@ void EngineWorker::startWatch()
     // One look at a demo whose clients have not come yet would show an empty server.
     if (m_demo && !m_options.watch.follow)
         connect(m_demo.get(), &DemoWorkload::inFullSwing, m_watch.get(), &WatchEngine::start);
+    else if (m_options.trackedBeforeScan)
+        m_operations->trackWrites(m_options.trackedBeforeScan, [watch = QPointer(m_watch.get())] {
+            if (watch)
+                watch->start();
+        });
     else
         m_watch->start();
 }

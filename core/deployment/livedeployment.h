@@ -22,6 +22,8 @@ struct DeploymentOptions {
     bool presumesAges = false;
     /// Snapshots give a remembered age only if it is proven, because locks are selected by their age.
     bool needsProvenAges = false;
+    /// If set, writes are tracked from before the first scan, whose reads can reset the idle times. May be null.
+    TrackingTicket trackedBeforeScan {};
     qint64 createdMs = 0; ///< wall clock; set by LiveDeployment::create(), before it can record anything
 };
 

@@ -37,6 +37,13 @@ bool areAmongConfirmed(const QList<ForceReleaseTarget>& targets, const QList<For
     return matched == targets.size();
 }
 
+/// The holders that need a further confirmation, although other holders of their lock would be released.
+qsizetype countHeldBack(const QList<ForceReleaseTarget>& targets)
+{
+    return std::ranges::count_if(
+        targets, [](const ForceReleaseTarget& target) { return target.guard && target.guard->needsConfirmation(); });
+}
+
 bool hasUnknownEnd(const ReleaseCandidate& candidate)
 {
     return candidate.result && candidate.result->outcome == ReleaseOutcome::OutcomeUnknown;
@@ -108,6 +115,35 @@ void LockRelease::lookAtAll()
 {
     for (qsizetype i = 0; i < m_review.count(); ++i)
         m_queued.append(i);
+    lookAtQueued();
+}
+
+void LockRelease::followRepeatableHolds()
+{
+    m_repeatable.clear();
+    for (qsizetype i = 0; i < m_review.count(); ++i) {
+        if (m_review.needsFollowing(i))
+            m_repeatable.append(i);
+    }
+    if (!m_repeatable.isEmpty())
+        m_turn.start(turn);
+}
+
+void LockRelease::recheckRepeatableHolds()
+{
+    m_turn.stop();
+    lookAgainAt(m_repeatable);
+}
+
+void LockRelease::lookAgainAt(const QList<qsizetype>& indexes)
+{
+    for (const qsizetype index : indexes) {
+        m_review.setPending(index);
+        if (m_asked.contains(index) && m_review.at(index).watch)
+            m_outdated.insert(index);
+    }
+    Q_EMIT changed();
+    m_queued += indexes;
     lookAtQueued();
 }
 
@@ -210,7 +246,8 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
 void LockRelease::onLooked(qsizetype index)
 {
     // Only the first read of a named key shows whether the key has to be watched.
-    if (m_step == Step::Deciding && m_review.lacksWatch(index) && m_review.forecast(index).isSent()) {
+    const bool lacksWatch = m_step == Step::Deciding && m_review.lacksWatch(index) && m_review.forecast(index).isSent();
+    if (m_outdated.remove(index) || lacksWatch) {
         m_review.setPending(index);
         return lookAt(index);
     }
@@ -220,7 +257,9 @@ void LockRelease::onLooked(qsizetype index)
         m_step = Step::Deciding;
         const QList<ForceReleaseTarget> targets = m_review.targets();
         const bool maySkip = m_options.isBulk && m_review.count() > 1 && !targets.isEmpty();
-        if ((maySkip || targets.size() == m_confirmed.size()) && areAmongConfirmed(targets, m_confirmed)) {
+        const bool isComplete
+            = targets.size() == m_confirmed.size() && countHeldBack(targets) == countHeldBack(m_confirmed);
+        if ((maySkip || isComplete) && areAmongConfirmed(targets, m_confirmed)) {
             m_confirmed = targets;
             return send();
         }
@@ -232,12 +271,14 @@ void LockRelease::onLooked(qsizetype index)
 void LockRelease::lookInTurn()
 {
     const SteadyTime now = SystemClock::instance().now();
-    const qsizetype count = m_review.count();
+    const qsizetype count = m_options.isWatched ? m_review.count() : m_repeatable.size();
     qsizetype looks = 0;
     if (!m_queued.isEmpty())
         return;
     for (qsizetype asked = 0; asked < count && looks < looksATurn; ++asked) {
-        const qsizetype i = std::exchange(m_next, (m_next + 1) % count);
+        const qsizetype position = m_next % count;
+        m_next = position + 1;
+        const qsizetype i = m_options.isWatched ? position : m_repeatable.at(position);
         const ReleaseCandidate& candidate = m_review.at(i);
         const bool isDue = m_step == Step::Deciding
             ? now - candidate.found.at >= turn / 2
@@ -303,19 +344,16 @@ void LockRelease::confirm(const Order& order)
         // Where no token can be compared, the look right before is all that protects another holder or connection.
         const bool isBlind = (!candidate.seen.hasToken && m_review.aim() != ReleaseAim::Whoever)
             || m_review.act().act == LockAct::KillConnection;
-        // The reads of a large batch are always old. The token check of each release protects those locks.
-        const bool isOutdated = m_options.isWatched && !isLargeBulk() && candidate.isStale(now);
+        // The reads of a large batch are always old. The check before each release protects those locks.
+        const bool mayBeWritten = candidate.found.writes.isKnown() && m_review.needsFollowing(i);
+        const bool isOutdated = m_options.isWatched && !isLargeBulk() && (candidate.isStale(now) || mayBeWritten);
         if ((isBlind || isOutdated) && m_review.forecast(i).isSent())
             unsure.append(i);
     }
     if (unsure.isEmpty())
         return send();
     m_step = Step::Checking;
-    for (const qsizetype index : std::as_const(unsure))
-        m_review.setPending(index);
-    Q_EMIT changed();
-    m_queued += unsure;
-    lookAtQueued();
+    lookAgainAt(unsure);
 }
 
 /// A client that has joined a shared lock since the preview is no next holder. The release does not wait for these

@@ -74,6 +74,11 @@ public:
     void prepareFollow();
 
     void lookAtAll();
+    /// For a release that is not watched: from now on, reads the locks again every second whose selected hold could be
+    /// followed by one that looks the same (ReleaseReview::needsFollowing()).
+    void followRepeatableHolds();
+    /// Stops those periodic reads, and reads each of these locks once more.
+    void recheckRepeatableHolds();
     /// At one of them now; after an outcome that stayed unknown: what became of the lock.
     void lookAt(qsizetype index);
     /// Takes the new holder for the target, and reads everything anew.
@@ -99,6 +104,7 @@ private:
     [[nodiscard]] bool isLargeBulk() const { return m_options.isBulk && m_review.count() > mostWeighed; }
     void chooseSamples();
     void lookAtQueued();
+    void lookAgainAt(const QList<qsizetype>& indexes);
     void reportProgress();
     void emitProgress();
     void take(qsizetype index, const Result<LockInspection>& seen);
@@ -116,8 +122,10 @@ private:
     Order m_order;
     Step m_step = Step::Deciding;
     QSet<qsizetype> m_asked; // looks that are awaited
+    QSet<qsizetype> m_outdated; // awaited looks that began before the confirmation, and have to be repeated
     QList<qsizetype> m_queued; // reads that wait until fewer are in flight
     QSet<qsizetype> m_samples; // of a large batch: the locks that are read in full
+    QList<qsizetype> m_repeatable; // see followRepeatableHolds()
     qsizetype m_next = 0; // whose turn it is to be looked at again
     QList<ForceReleaseTarget> m_confirmed; // what was meant when it was confirmed
     QHash<qsizetype, std::vector<LockHolder>> m_sharedHolders; // by lock, as read right before the release

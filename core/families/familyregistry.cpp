@@ -13,6 +13,7 @@
 #include "families/model/ownerhints.h"
 #include "families/model/redispy.h"
 #include "families/model/redissonnames.h"
+#include "families/model/rueidisnames.h"
 #include "families/model/serialisedtext.h"
 #include "families/model/stringfamily.h"
 #include "families/model/tokenshape.h"
@@ -434,7 +435,7 @@ QByteArray FamilyRegistry::tellingKey(const KeySample& sample) const
     if (sample.type == KeyType::List)
         return lockOfRedissonQueue(sample.key);
     const bool isNumber = sample.type == KeyType::String && isWholeNumber(sample.value);
-    return isNumber ? keyBesideCount(sample.key) : QByteArray();
+    return isNumber ? keyBesideCount(sample.key) : rueidisTellingKeyOf(sample);
 }
 
 bool FamilyRegistry::isAuxiliary(QByteArrayView key, KeyType type) const

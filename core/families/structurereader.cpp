@@ -149,7 +149,7 @@ private:
     void askTtl()
     {
         send({ "PTTL", m_key }, [](StructureLook& look, ReplyView reply) {
-            look.m_reading.ttlMs = reply.toInteger(-2);
+            look.m_reading.keyTtlMs = look.m_reading.ttlMs = reply.toInteger(-2);
             look.askRest();
         });
     }
@@ -256,6 +256,14 @@ void readStructure(Connection& connection, const QByteArray& key, KeyType type,
         look->readAfterSize(bytes);
     else
         look->readAll();
+}
+
+bool isSameLease(qint64 firstTtlMs, qint64 secondTtlMs, Milliseconds elapsed)
+{
+    constexpr qint64 clockErrorMs = 10;
+    if (firstTtlMs < 0 || secondTtlMs < 0)
+        return firstTtlMs == secondTtlMs;
+    return secondTtlMs <= firstTtlMs && firstTtlMs - secondTtlMs <= elapsed.count() + clockErrorMs;
 }
 
 } // namespace lockscope

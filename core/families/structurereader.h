@@ -39,11 +39,16 @@ struct StructureReading {
     qint64 ttlMs = -2; ///< PTTL: -1 none, -2 missing
     std::optional<Error> error; ///< the first one
     bool hasEnded = false; ///< all fields vanished before their TTLs could be read; `ttlMs` is 0
+    qint64 keyTtlMs = -2; ///< like `ttlMs`, but never derived from the TTLs of the fields
 };
 /// Its size, at most maximumSampleElements of its elements (of a sorted set those with the highest scores), and PTTL,
 /// in one write; of keys with more elements or many KeyKind::bytes, in two or three. Not atomic; the order makes a key
 /// that came or went in between show as missing, or as one without elements. `type` is neither String nor Other.
 void readStructure(Connection& connection, const QByteArray& key, KeyType type,
     UniqueFunction<void(StructureReading)> handler, bool asking = false, qint64 bytes = -1);
+
+/// Whether two replies to PTTL, which were read at most `elapsed` apart, show one deadline, or no TTL both times. If
+/// they do not, the key was written in between, and an idle time from the first read says nothing about its holder.
+[[nodiscard]] bool isSameLease(qint64 firstTtlMs, qint64 secondTtlMs, Milliseconds elapsed);
 
 } // namespace lockscope

@@ -132,7 +132,7 @@ OperationService::OperationService(ServerTopology& topology, std::shared_ptr<Com
     , m_writer(m_router, topology, timeout)
     , m_audit(auditFile)
     , m_restoreSteps(std::make_unique<SharedRestoreSteps>(m_router, m_audit))
-    , m_guards(m_router, m_addEvidence, timeout)
+    , m_guards(m_router, m_gate, m_addEvidence, timeout)
 {
     connect(&m_router, &LockRouter::idle, this, &OperationService::checkIdle);
     connect(&m_writer, &LockWriter::idle, this, &OperationService::checkIdle);
@@ -166,24 +166,20 @@ ActContext OperationService::auditPlaceOf(const QStringList& servers) const
         spec.database };
 }
 
-/// The gate counts WATCH as a write. A later read with the same ticket starts the watch once writes are enabled.
-void OperationService::watchKey(const InspectRequest& request, UniqueFunction<void()> next)
+void OperationService::trackWrites(const TrackingTicket& ticket, UniqueFunction<void()> next)
 {
-    if (request.watch && checkWritable("WATCH", request.key))
-        m_guards.watch(request, std::move(next));
-    else
-        next();
+    m_guards.track(ticket, std::move(next));
 }
 
 void OperationService::inspect(const InspectRequest& request, Completion<LockInspection> completion)
 {
-    watchKey(request, [this, request, completion = std::move(completion)]() mutable {
-        m_router.inspect(request, [this, completion = std::move(completion)](Result<LockInspection> seen) mutable {
-            if (seen && m_noteInspection)
-                m_noteInspection(*seen);
-            completion.finish(std::move(seen));
-        });
-    });
+    auto finish = [this, completion = std::move(completion)](Result<LockInspection> seen) mutable {
+        if (seen && m_noteInspection)
+            m_noteInspection(*seen);
+        completion.finish(std::move(seen));
+    };
+    m_guards.watch(request,
+        [this, request, finish = std::move(finish)]() mutable { m_guards.inspect(request, std::move(finish)); });
 }
 
 void OperationService::identifyMaster(
@@ -240,13 +236,19 @@ void OperationService::assess(const InspectRequest& request, Completion<ReleaseI
     const Act<ReleaseImpact> weigh = [request](LockTarget& target, Handler<ReleaseImpact> answered) {
         target.assess(request.key, std::move(answered), request.findsOtherKeys, request.holders);
     };
-    watchKey(request, [this, request, weigh, completion = std::move(completion)]() mutable {
-        m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh,
-            [this, completion = std::move(completion)](Result<ReleaseImpact> impact) mutable {
-                if (impact && m_addEvidence)
-                    m_addEvidence(*impact);
+    auto weighed = [this, request, completion = std::move(completion)](Result<ReleaseImpact> impact) mutable {
+        if (!impact)
+            return completion.finish(std::move(impact));
+        if (m_addEvidence)
+            m_addEvidence(*impact);
+        m_guards.countWrites(request.watch,
+            [impact = std::move(*impact), completion = std::move(completion)](const KeyWrites& writes) mutable {
+                impact.seen.writes = writes;
                 completion.finish(std::move(impact));
             });
+    };
+    m_guards.watch(request, [this, request, weigh, weighed = std::move(weighed)]() mutable {
+        m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh, std::move(weighed));
     });
 }
 
@@ -286,6 +288,7 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
         Completion<QList<NextHolder>> completion;
         QList<NextHolder> next;
         qsizetype awaited = 0;
+        QList<AuditAftermath> aftermaths {};
     };
     auto follows = std::make_shared<Follows>(Follows { std::move(completion), {}, request.locks.size() });
     follows->next.resize(request.locks.size());
@@ -294,43 +297,41 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
     for (qsizetype i = 0; i < request.locks.size(); ++i) {
         const FollowRequest::Lock lock = request.locks.at(i);
         auto seen = [this, follows, i, lock](const NextHolder& next) {
-            checkForUndo(lock, next, [follows, i](NextHolder checked) {
-                follows->next[i] = std::move(checked);
-                if (--follows->awaited == 0)
+            checkForUndo(
+                lock, next, [this, follows, i, auditId = lock.auditId](const NextHolder& checked, bool isRecorded) {
+                    follows->next[i] = checked;
+                    if (isRecorded && auditId > 0 && checked.kind != NextHolder::Kind::Unknown)
+                        follows->aftermaths.append(
+                            { auditId, fingerprintOf(checked.token), checked.afterMs, checked.watchedMs });
+                    if (--follows->awaited > 0)
+                        return;
+
+                    // Each transaction costs several disk syncs, so all locks share one.
+                    if (!follows->aftermaths.isEmpty())
+                        m_audit.appendAftermaths(follows->aftermaths, &warnUnwritten);
                     follows->completion.finish(std::move(follows->next));
-            });
+                });
         };
         watchAfterRelease(m_writer, lock, request.since, request.window, std::move(seen));
     }
 }
 
 /// A token that `restore` has put back, in any process, says nothing about its holder.
-void OperationService::checkForUndo(
-    const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler)
+void OperationService::checkForUndo(const FollowRequest::Lock& lock, NextHolder next, NextHolderHandler handler)
 {
     const bool mayBeUndo = next.isAcquired() && (next.token.isEmpty() || next.token == lock.released);
-    if (lock.auditId == 0 || !mayBeUndo) {
-        recordNext(lock, next);
-        handler(std::move(next));
-        return;
-    }
+    if (lock.auditId == 0 || !mayBeUndo)
+        return handler(next, true);
+
     ++m_tasks;
     m_restoreSteps->readOldValue(lock.auditId,
-        [this, lock, next = std::move(next), handler = std::move(handler)](const Result<AuditOldValue>& old) mutable {
-            if (old && old->restoreSentBy > 0)
+        [this, next = std::move(next), handler = std::move(handler)](const Result<AuditOldValue>& old) mutable {
+            const bool isUndo = old && old->restoreSentBy > 0;
+            if (isUndo)
                 next.kind = NextHolder::Kind::Restored;
-            else if (!m_router.isStopping())
-                recordNext(lock, next);
-            handler(std::move(next));
+            handler(next, !isUndo && !m_router.isStopping());
             endTask();
         });
-}
-
-void OperationService::recordNext(const FollowRequest::Lock& lock, const NextHolder& next)
-{
-    if (lock.auditId > 0 && next.kind != NextHolder::Kind::Unknown)
-        m_audit.appendAftermaths(
-            { { lock.auditId, fingerprintOf(next.token), next.afterMs, next.watchedMs } }, &warnUnwritten);
 }
 
 /// The operation does not depend on the read, and proceeds if that fails.

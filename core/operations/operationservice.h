@@ -31,6 +31,8 @@ public:
 
     void readValue(const ValueRequest& request, Completion<ValuePage> completion);
     void inspectServer(Completion<ServerFacts> completion);
+    /// Starts client tracking on every master. Calls `next` exactly once, also if a server refuses or is unreachable.
+    void trackWrites(const TrackingTicket& ticket, UniqueFunction<void()> next);
     void inspect(const InspectRequest& request, Completion<LockInspection> completion);
     void assess(const InspectRequest& request, Completion<ReleaseImpact> completion);
     void findCounters(const QList<PreviewedLock>& locks, Completion<ResourceCounters> completion);
@@ -116,9 +118,9 @@ private:
     };
 
     [[nodiscard]] ActContext auditPlaceOf(const QStringList& servers) const;
-    void watchKey(const InspectRequest& request, UniqueFunction<void()> next);
-    void checkForUndo(const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler);
-    void recordNext(const FollowRequest::Lock& lock, const NextHolder& next);
+    /// The flag says whether the next holder belongs in the audit log.
+    using NextHolderHandler = UniqueFunction<void(const NextHolder&, bool)>;
+    void checkForUndo(const FollowRequest::Lock& lock, NextHolder next, NextHolderHandler handler);
     template <typename T> void readAndPerform(OwnAct<T> act, Completion<T> completion);
     template <typename T> void perform(OwnAct<T> act, Completion<T> completion);
     template <typename T> void performRecorded(OwnAct<T> act, qint64 intentId, Completion<T> completion);

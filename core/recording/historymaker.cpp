@@ -407,6 +407,9 @@ void HistoryMaker::takeEvent(quint32 lock, const RecordedEvent& event, bool wasS
     case LockEventKind::Renewed: {
         const quint32 own = openOf(lock, event.token.value_or(0));
         const quint32 renewed = own == none ? m_present[lock].firstOpen : own;
+        // Some holders renew by rewriting a time in their token.
+        if (own == none && renewed != none && event.token && m_present[lock].isString && m_open[renewed].next == none)
+            m_open[renewed].held.holder = *event.token;
         // A first TTL prolongs nothing, and often comes from an operator.
         if (std::exchange(m_present[lock].lacksTtl, false) || renewed == none)
             break;

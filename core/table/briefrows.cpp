@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/briefrows.h"
 
+#include "locks/renewedtoken.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -16,7 +18,7 @@ bool isBriefRowHandedOver(const BriefRows::Row& row, const LockRows& locks)
     const LockRecord* lock = locks.at(row.id.slot);
     if (!lock || lock == &*row.hold || lock->id != row.id)
         return false;
-    return lock->firstSeen != row.hold->firstSeen || lock->token != row.hold->token;
+    return lock->firstSeen != row.hold->firstSeen || !continuesToken(*row.hold, *lock);
 }
 
 } // namespace

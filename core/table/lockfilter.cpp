@@ -205,12 +205,26 @@ QByteArray LockFilter::soughtKeys() const
             && (term.kind == Term::Kind::Text || term.kind == Term::Kind::KeyGlob || term.kind == Term::Kind::KeyExact);
     };
     const auto first = std::find_if(m_terms.begin(), m_terms.end(), isOfNames);
-    if (first == m_terms.end())
-        return {};
-    if (first->kind == Term::Kind::KeyExact)
-        return first->exact.redisGlob();
+    return first == m_terms.end() ? QByteArray() : serverGlobOf(*first);
+}
+
+QByteArray LockFilter::requiredKeys() const
+{
+    // Free text also matches tokens, and a shortened key also matches by its displayed form.
+    const auto restrictsKeys = [](const Term& term) {
+        const bool isOfKeys = term.kind == Term::Kind::KeyGlob || term.kind == Term::Kind::KeyExact;
+        return isOfKeys && !term.isExcluded && term.shown.isEmpty();
+    };
+    const auto first = std::find_if(m_terms.begin(), m_terms.end(), restrictsKeys);
+    return first == m_terms.end() ? QByteArray() : serverGlobOf(*first);
+}
+
+QByteArray LockFilter::serverGlobOf(const Term& term)
+{
+    if (term.kind == Term::Kind::KeyExact)
+        return term.exact.redisGlob();
     QByteArray glob; // the server's, where case matters
-    for (const char c : first->bytes) {
+    for (const char c : term.bytes) {
         const char small = lowered(c);
         if (small >= 'a' && small <= 'z')
             glob += QByteArray("[") + small + char(small - 32) + ']';
@@ -219,7 +233,7 @@ QByteArray LockFilter::soughtKeys() const
         else
             glob += c;
     }
-    return first->kind == Term::Kind::Text ? QByteArray('*' + glob + '*') : glob;
+    return term.kind == Term::Kind::Text ? QByteArray('*' + glob + '*') : glob;
 }
 
 bool LockFilter::accepts(const LockRecord& record, SteadyTime now) const

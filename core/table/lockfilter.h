@@ -34,6 +34,8 @@ public:
     [[nodiscard]] QList<Milliseconds> ageThresholds() const;
     /// A glob for the keys that somebody who types this seems to look for; empty: nothing of their names is told.
     [[nodiscard]] QByteArray soughtKeys() const;
+    /// A glob that the key of every accepted lock matches; empty if the filter does not restrict the keys.
+    [[nodiscard]] QByteArray requiredKeys() const;
     [[nodiscard]] bool accepts(const LockRecord& record, SteadyTime now) const;
     /// Leaves out the young locks of these names as well; null: none.
     void foldBrief(std::shared_ptr<const BriefNames> names) { m_brief = std::move(names); }
@@ -72,6 +74,7 @@ private:
         QByteArray shown {}; ///< as it was typed, where it is shortened or a fingerprint
         bool isExcluded = false; ///< lets through what it does not hold for
     };
+    [[nodiscard]] static QByteArray serverGlobOf(const Term& term);
     [[nodiscard]] static Term termOf(const FilterClause& clause);
     [[nodiscard]] static Term comparisonTerm(const FilterClause& clause);
     [[nodiscard]] static Term keyTerm(const FilterClause& clause);

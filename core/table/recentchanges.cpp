@@ -3,6 +3,7 @@
 
 #include "base/heap.h"
 #include "base/lookup.h"
+#include "locks/renewedtoken.h"
 
 #include <QCoreApplication>
 
@@ -29,7 +30,7 @@ void RecentChanges::changed(const LockRecord* before, const LockRecord& now, Ste
         // Also where an older tenant of the slot left a mark.
         const bool isNews = now.acquiredAt != unknownTime && at - now.acquiredAt < newsLimit;
         note(now.id.slot, isNews ? RecentChange::Kind::Acquired : RecentChange::Kind::None, at);
-    } else if (before->hasToken && now.hasToken && before->token != now.token) {
+    } else if (before->hasToken && now.hasToken && !continuesToken(*before, now)) {
         note(now.id.slot, RecentChange::Kind::HandedOver, at);
     }
 }

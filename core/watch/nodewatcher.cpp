@@ -407,6 +407,7 @@ void NodeWatcher::updateReadEffect()
     const ServerFacts& facts = m_roleCheck.facts();
     m_passes.setReadEffect(m_isNoTouchOn ? ReadEffect::None : readEffectOf(facts), facts.memoryPolicy.endsWith("lfu"));
     m_verifier.polls().setServer(m_isNoTouchOn, facts.role == "slave", facts.memoryPolicy);
+    m_verifier.queue().setKeepsIdleTimes(m_isNoTouchOn);
     m_verifier.setValkey(facts.flavour == "valkey");
 }
 

@@ -1,13 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/quorumtable.h"
 
+#include "families/model/ownerfield.h"
+
+#include <QDateTime>
+
 #include <algorithm>
 
 namespace lockscope {
 
 namespace {
 
-bool sameHolder(const LockVote& a, const LockVote& b) { return a.hasToken == b.hasToken && a.token == b.token; }
+bool sameHolder(const LockVote& a, const LockVote& b)
+{
+    if (a.hasToken != b.hasToken || a.token == b.token)
+        return a.hasToken == b.hasToken;
+
+    // A renewal that rewrites a time in the token reaches the masters one by one.
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    return isRenewedValue(a.token, b.token, nowMs) || isRenewedValue(b.token, a.token, nowMs);
+}
 
 LockVote voteOf(const LockRecord& record)
 {

@@ -19,7 +19,7 @@ constexpr auto mapAge = 600ms;
 LockTracker::Options trackerOptions(const WatchOptions& options, bool keysMove)
 {
     LockTracker::Options result;
-    result.explicitMatch = !options.matches.isEmpty();
+    result.explicitMatch = options.hasExplicitMatch();
     result.possible = options.possible;
     result.marks = options.marks;
     result.namedKey = options.namedKey;

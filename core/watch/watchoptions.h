@@ -21,6 +21,7 @@ class HoldHistory;
 struct WatchOptions {
     QList<QByteArray> matches; ///< globs of keys that count as locks; empty: every key that a family recognises
     QList<FamilyId> families; ///< only these; empty: all
+    bool matchesOnlyLimitScan = false; ///< `matches` spares the reads of other keys, but makes no key a lock
     QByteArray namedKey {}; ///< counts as a lock like the keys of `matches`, but does not limit the watch
     QByteArray soughtName {}; ///< job queues whose keys fit this name are read first
     KeyMarks marks {}; ///< what is known of single keys
@@ -58,6 +59,9 @@ struct WatchOptions {
     /// Gets each lock that a discovery has read, with the age that the read may have erased. Engine thread; may be
     /// empty.
     std::function<void(const LockRecord&, const ServerIdentity&)> onLockRead {};
+
+    /// Whether the operator has named the keys that count as locks.
+    [[nodiscard]] bool hasExplicitMatch() const { return !matches.isEmpty() && !matchesOnlyLimitScan; }
 };
 
 } // namespace lockscope

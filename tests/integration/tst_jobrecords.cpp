@@ -93,7 +93,7 @@ private Q_SLOTS:
     void payloadsAreNotDownloaded();
     void largeReturnValuesEndTheReading();
     void anEventIsReadOnceAndRemembered();
-    void aMultiLockIsReleasedWhole();
+    void onlyTheNamedPartOfAMultiLockIsReleased();
     void copiesInAClusterAreOneLock();
     void anArqJobIsComparedOnlyWithItsKind();
 
@@ -440,7 +440,7 @@ void JobRecordsTest::anEventIsReadOnceAndRemembered()
     QVERIFY(bytes.at(1) < bytes.at(0) / 100);
 }
 
-void JobRecordsTest::aMultiLockIsReleasedWhole()
+void JobRecordsTest::onlyTheNamedPartOfAMultiLockIsReleased()
 {
     const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
     const auto hold = [this](const QByteArray& key, const QByteArray& holder, const char* ttlMs) {
@@ -456,9 +456,8 @@ void JobRecordsTest::aMultiLockIsReleasedWhole()
         std::ranges::sort(keys);
         return keys.join(' ');
     };
-    QCOMPARE(leftAfter("600000", {}), "account:1 account:2");
+    QCOMPARE(leftAfter("600000", {}), "account:1 account:2 account:42");
     QCOMPARE(leftAfter("600000", " --only-named"), "account:1 account:2 account:42");
-    // A watchdog renews unrelated locks of one thread together.
     QCOMPARE(leftAfter("30000", {}), "account:1 account:2 account:42");
 }
 

@@ -240,7 +240,7 @@ def hung(stage):
     expect([sorted(problem['keys']) for problem in problems] == [keys], 'the parts are not one problem')
     expect(not suggested_releases(problems), 'a release is suggested for a holder that renews')
     preview = stage.cli.run('force-release', keys[0], '--any-token', '--dry-run').text
-    expect(f'not selected: {keys[1]}' in preview, 'the preview of one part does not name the other')
+    expect('holder:=' in preview, 'the preview of one part does not give the filter for the other')
     force_release(stage)
     hand_over(stage, waiter)
 

@@ -62,6 +62,8 @@ void TcpProxy::accept()
 
 void TcpProxy::post(const std::shared_ptr<Link>& link, bool toServer, const QByteArray& bytes)
 {
+    if (toServer)
+        Q_EMIT requestArrived(bytes);
     m_parcels.push_back({ link, toServer, bytes, steadyNow() + m_delay });
     deliver();
 }

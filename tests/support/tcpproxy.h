@@ -36,6 +36,9 @@ public:
     /// Ends every link.
     void cut();
 
+Q_SIGNALS:
+    void requestArrived(const QByteArray& bytes); ///< what a client has sent in one piece, before the server gets it
+
 private:
     struct Link;
     struct Parcel {

@@ -4,6 +4,7 @@
 #include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/session.h"
+#include "locks/renewedtoken.h"
 
 namespace lockscope {
 
@@ -115,7 +116,7 @@ QList<qint32> SessionTrace::watchedDatabases() const
 const LockRecord* SessionTrace::latest(const LockRecord& hold) const
 {
     const LockRecord* lock = m_findLock && !m_session.past() ? m_findLock(hold.id) : nullptr;
-    return lock && lock->key == hold.key && lock->token == hold.token ? lock : nullptr;
+    return lock && lock->key == hold.key && continuesToken(hold, *lock) ? lock : nullptr;
 }
 
 bool SessionTrace::hasEnded(const LockRecord& hold) const

@@ -17,6 +17,7 @@
 #include "common/widgets/wraplayout.h"
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/rhythmstrip.h"
+#include "locks/renewedtoken.h"
 #include "problems/problemsubject.h"
 
 #include <QAction>
@@ -211,7 +212,7 @@ void LockDetailsPanel::updateLock(const LockRecord* record)
     if (!m_record)
         return;
 
-    if (record && (record->token != m_record->token || m_gone)) {
+    if (record && (!continuesToken(*m_record, *record) || m_gone)) {
         m_look.reset(); // it was of the previous holder
         m_lookDelay->start(lookDelay);
     }

@@ -25,6 +25,7 @@
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
 #include "operations/typedconfirmation.h"
+#include "operations/writtenholdsbox.h"
 #include "problemlines/releaseoutcome.h"
 #include "reports/countertext.h"
 #include "trace/releasetrace.h"
@@ -96,6 +97,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_commandBox(new CommandBox(this))
     , m_anyToken(new QCheckBox(tr("Force-release &even if the holder changes"), this))
     , m_cautions({ new CautionBox(ReleaseCaution::MayBeNoLock, this), new CautionBox(ReleaseCaution::NoWayBack, this) })
+    , m_written(new WrittenHoldsBox(this))
     , m_missing(new QLabel(this))
     , m_progress(new QProgressBar(this))
     , m_report(new ReportButtons(this))
@@ -148,7 +150,7 @@ void ForceReleaseDialog::build(const Options& options)
         layout->addWidget(box);
     m_counters->setObjectName(QStringLiteral("counters"));
     QBoxLayout* buttons = buildButtons();
-    addParts(layout, { m_counters, m_anyWarning, m_missing, m_form, m_progress, buttons });
+    addParts(layout, { m_written, m_counters, m_anyWarning, m_missing, m_form, m_progress, buttons });
     orderTabs(layout);
 
     // The button keeps its place in the tab order, directly before the options that it opens.
@@ -257,10 +259,7 @@ void ForceReleaseDialog::wire()
     connect(m_anyToken, &QCheckBox::toggled, this,
         [this](bool checked) { m_release.decide([checked](ReleaseReview& review) { review.setAnyToken(checked); }); });
     connect(m_act, &ActChoice::changed, this, &ForceReleaseDialog::refreshAct);
-    for (const CautionBox* box : std::as_const(m_cautions))
-        connect(box, &CautionBox::accepted, this, [this](ReleaseCaution caution, bool accepted) {
-            m_release.decide([caution, accepted](ReleaseReview& review) { review.accept(caution, accepted); });
-        });
+    wireConfirmations();
     connect(m_form, &ReleaseForm::changed, this, &ForceReleaseDialog::refreshButtons);
     connect(m_releaseButton, &QPushButton::clicked, this, &ForceReleaseDialog::confirm);
     connect(m_stop, &QPushButton::clicked, this, [this] {
@@ -284,6 +283,19 @@ void ForceReleaseDialog::wire()
     connect(m_timer, &QTimer::timeout, this, &ForceReleaseDialog::tick);
     m_timer->start(std::chrono::milliseconds(200));
     wireCard();
+}
+
+void ForceReleaseDialog::wireConfirmations()
+{
+    for (const CautionBox* box : std::as_const(m_cautions))
+        connect(box, &CautionBox::accepted, this, [this](ReleaseCaution caution, bool accepted) {
+            m_release.decide([caution, accepted](ReleaseReview& review) { review.accept(caution, accepted); });
+        });
+    connect(m_written, &WrittenHoldsBox::confirmed, this, [this](const QList<qsizetype>& locks) {
+        m_release.decide([&locks](ReleaseReview& review) { review.answerWrites(locks, true); });
+    });
+    connect(m_written, &WrittenHoldsBox::withdrawn, this,
+        [this] { m_release.decide([](ReleaseReview& review) { review.withdrawWriteConfirmations(); }); });
 }
 
 void ForceReleaseDialog::wireCard()
@@ -409,6 +421,7 @@ void ForceReleaseDialog::refresh()
     m_commandBox->showCommands(review());
     for (CautionBox* box : std::as_const(m_cautions))
         box->show(review());
+    m_written->follow(review());
     m_heading->refresh(review(), m_tally);
     setWindowTitle(m_heading->title(review()));
     refreshWarning();
@@ -499,7 +512,10 @@ void ForceReleaseDialog::refreshCard()
     m_card->setVisible(!m_list || m_list->currentLock());
     m_card->setReadValidity(validity());
     m_card->setFactSources(m_trace);
-    m_card->setChangeInHeading(ReleaseHeading::statesHolderChange(review()));
+    // Two equal tokens would not say what has happened.
+    const ReleaseCandidate& shown = review().at(currentRow());
+    const bool hasSameToken = shown.guards.value(shown.seen.token).isBroken && shown.found.token == shown.seen.token;
+    m_card->setChangeInHeading(ReleaseHeading::statesHolderChange(review()) && !hasSameToken);
     m_card->setAct(review().act().act);
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
@@ -518,6 +534,8 @@ QString ForceReleaseDialog::missing() const
         return tr("Select the connection to close");
     if (ReleaseHeading::statesHolderChange(review()))
         return {};
+    if (m_tally.locks == 0 && !review().unconfirmedWrites().isEmpty())
+        return tr("Acknowledge the warning above first");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
         return tr("The holder has changed. Select the new holder, or cancel.");
@@ -539,7 +557,7 @@ void ForceReleaseDialog::refreshButtons()
     if (m_list)
         m_list->locks().setEditable(open);
     m_heading->setExitsEnabled(open && m_refusal.isEmpty());
-    for (QWidget* input : std::initializer_list<QWidget*> { m_anyToken, m_form, m_act })
+    for (QWidget* input : std::initializer_list<QWidget*> { m_anyToken, m_form, m_act, m_written })
         input->setEnabled(open);
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);

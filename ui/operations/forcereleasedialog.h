@@ -30,6 +30,7 @@ class ReleaseList;
 class ReportButtons;
 class SessionTrace;
 class TargetCard;
+class WrittenHoldsBox;
 
 /// Draws one LockRelease: what an act on locks of somebody else's would do, its strength, and the reason that is asked
 /// for; then what came of it and who came next. Ctrl+Enter confirms, but Enter does not; the default button is Cancel.
@@ -86,6 +87,7 @@ private:
     [[nodiscard]] QSize sizeForOneLock(bool mayAskForCode) const;
     void wire();
     void wireCard();
+    void wireConfirmations();
     void parkFocus();
     void confirm();
     void refresh();
@@ -127,6 +129,7 @@ private:
     CommandBox* m_commandBox;
     QCheckBox* m_anyToken;
     QList<CautionBox*> m_cautions;
+    WrittenHoldsBox* m_written;
     QLabel* m_missing;
     QProgressBar* m_progress;
     ReportButtons* m_report;

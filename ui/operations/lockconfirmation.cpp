@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/lockconfirmation.h"
 
+#include "locks/renewedtoken.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -27,7 +29,7 @@ LockRecord currentRecord(const ReleaseCandidate& candidate, SteadyTime now, Mill
     // The selection can be older than the list's evidence, and a new holder is known from only one read.
     const SharedLock known = candidate.impact ? candidate.impact->known : SharedLock();
     const bool isListed = candidate.look != ReleaseCandidate::Look::HolderChanged && known && known->id.isValid()
-        && known->token == candidate.seen.token;
+        && continuesToken(candidate.seen, *known);
     LockRecord record = isListed ? *known : candidate.seen;
     const LockInspection& found = candidate.found;
     // After a failed read, `found` is still the previous read, which may have shown another holder.

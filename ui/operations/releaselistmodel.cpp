@@ -68,6 +68,8 @@ QString listedStateWord(const ReleaseReview& review, qsizetype lock, bool isStal
         return releaseOutcomeWord(*candidate.result);
     if (candidate.excluded)
         return uncheckedText(review.holders().riskAt(lock));
+    if (review.unconfirmedWriteAt(lock))
+        return ReleaseListModel::tr("renewed or acquired again");
     const bool isRefused
         = candidate.look == ReleaseCandidate::Look::Same && review.forecast(lock).outcome == ReleaseOutcome::Refused;
     return isRefused ? ReleaseListModel::tr("cannot be released") : lookWord(candidate, isStale);

@@ -20,6 +20,7 @@
 #include "families/model/serialisedtext.h"
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
+#include "operations/release/guardedhold.h"
 #include "operations/release/releasereview.h"
 #include "operations/releasetext.h"
 #include "reports/impactcard.h"
@@ -418,6 +419,11 @@ void TargetCard::showChange()
     }
 
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
+    const HoldGuard guard = m_candidate.guards.value(m_candidate.seen.token);
+    if (guard.isBroken && m_candidate.found.token == m_candidate.seen.token && !m_anyToken) {
+        return m_note->setText(tr("This lock is skipped: %1. To release the lock, select the new holder.")
+                                   .arg(guardError(guard, m_candidate.found.at).detail));
+    }
     if (isWithoutHold(m_candidate.seen) && !m_anyToken) {
         return m_note->setText(tr("Your selection did not include a holder, and the lock is now held by %1. To release "
                                   "the lock, select that holder.")

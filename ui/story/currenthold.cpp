@@ -13,6 +13,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
+#include "locks/renewedtoken.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
 #include "story/holdpicture.h"
@@ -62,7 +63,7 @@ bool isAnotherHold(const LockSubject::Lock& target, const LockRecord& shown, boo
 
     // A hold that only a trace or a search has found has no row, and may lack its token.
     const bool isAnotherRow = target.hold->id.isValid() && target.hold->id != shown.id;
-    return isAnotherRow || (target.hold->hasToken && target.hold->token != shown.token);
+    return isAnotherRow || (target.hold->hasToken && !continuesToken(*target.hold, shown));
 }
 
 } // namespace

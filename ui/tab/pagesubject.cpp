@@ -3,6 +3,7 @@
 
 #include "common/lockactionbar.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "locks/renewedtoken.h"
 #include "locktable/locktablemodel.h"
 #include "story/currenthold.h"
 #include "tab/pagelist.h"
@@ -81,7 +82,7 @@ SubjectLock PageSubject::resolve(const LockSubject::Lock& lock) const
     findRecordedHolds(model, found);
     if (const SharedLock hold = findTracedHolds(model, found) ? found.locks.value(0).hold : SharedLock()) {
         const LockRecord* row = hold->id.isValid() ? model.record(hold->id) : nullptr;
-        const bool isHeld = row && row->key == hold->key && row->token == hold->token;
+        const bool isHeld = row && row->key == hold->key && continuesToken(*hold, *row);
         return { isHeld ? *row : *hold, true, hold->id.isValid() && !isHeld, hold };
     }
 

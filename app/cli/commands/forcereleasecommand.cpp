@@ -3,6 +3,7 @@
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
+#include "base/text/globpattern.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
@@ -248,7 +249,7 @@ bool outgrowsTerminal(const ReleaseReview& review, PlanDetail detail, const QStr
 bool isConfirmed(Session& session, LockRelease& release)
 {
     const CounterNote counters = awaitCounters(session, release); // the recommendation depends on them
-    const ReleaseReview& review = release.review();
+    const ReleaseReview review = release.review().withWritesConfirmed();
     const TerminalStyle style = TerminalStyle::of(session.streams().err);
     const PlanDetail detail = session.invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole;
     QStringList notes = warningLines(review, PlanDetail::Whole);
@@ -262,10 +263,51 @@ bool isConfirmed(Session& session, LockRelease& release)
     for (const QString& note : std::as_const(notes))
         session.complain(note);
 
+    release.followRepeatableHolds();
     TerminalPrompt prompt;
     return std::ranges::all_of(questions, [&](const Confirmation& one) {
         return prompt.ask(session, one.question, TerminalPrompt::Echo::On) == one.expected;
     });
+}
+
+/// Asks once more for each hold that was written since its preview. Any other answer than yes skips those holds.
+Status confirmWrittenHolds(Session& session, LockRelease& release)
+{
+    while (true) {
+        release.recheckRepeatableHolds();
+        if (!awaitRelease(session, release, [&release] { return release.review().allLooked(); }))
+            return fail(ErrorKind::Cancelled);
+        const QList<qsizetype> written = release.review().unconfirmedWrites();
+        if (written.isEmpty())
+            return {};
+
+        const QString question = session.environmentPrefix() + writtenHoldsQuestion(release.review(), written);
+        release.followRepeatableHolds();
+        const std::optional<QByteArray> answer = TerminalPrompt().ask(session, question, TerminalPrompt::Echo::On);
+        if (session.interrupted())
+            return fail(ErrorKind::Cancelled);
+        release.decide([&](ReleaseReview& review) { review.answerWrites(written, answer == "yes"); });
+    }
+}
+
+/// The scan needs to read only the keys that the filter can accept. An age or a state can change while the scan runs,
+/// so writes are tracked from before it.
+void prepareScan(DeploymentOptions& options, const LockFilter& filter)
+{
+    WatchOptions& watch = options.watch;
+    watch.possible = true; // what is left out is counted
+    watch.maySplitScan = false;
+    watch.isDeepIfHarmless = true;
+    if (const QByteArray keys = filter.requiredKeys(); watch.matches.isEmpty() && !globMatchesAll(keys)) {
+        watch.matches = { keys };
+        watch.matchesOnlyLimitScan = true;
+    }
+
+    if (filter.dependsOnState()) {
+        const QByteArray prefix = watch.matches.size() == 1 ? globLiteralHead(watch.matches.first()) : QByteArray();
+        options.trackedBeforeScan = std::make_shared<const TrackingScope>(
+            TrackingScope { prefix.isEmpty() ? QByteArrayList() : QByteArrayList { prefix }, true });
+    }
 }
 
 /// --yes covers all that would have been asked; it is said all the same, also with --quiet.
@@ -482,6 +524,8 @@ void ForceReleaseCommand::aim(ReleaseReview& review) const
     act.partly = m_partly;
     act.newToken = m_newToken.value_or(QByteArray());
     review.setAct(act);
+    // A dry run shows whether the holds can be guarded, unless that takes a read of each of many locks.
+    review.setPreviewed(asks() && (!invocation().dryRun || review.count() <= LockRelease::mostWeighed));
     // Only a release may end whoever holds it; anything else means the holder that was shown.
     if (m_anyToken && m_act == LockAct::Release)
         review.setAim(asks() ? ReleaseAim::AllShown : ReleaseAim::Whoever);
@@ -554,9 +598,7 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
 
 Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 {
-    invocation().deployment.watch.possible = true; // what is left out is counted
-    invocation().deployment.watch.maySplitScan = false;
-    invocation().deployment.watch.isDeepIfHarmless = true;
+    prepareScan(invocation().deployment, m_filter.value_or(LockFilter()));
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());
@@ -572,6 +614,7 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     if (const Error* hiding = snapshot->status.hidingTrouble(); hiding && many.holds.count() == 0)
         return fail(*hiding);
     ReleaseReview review = many.holds.all();
+    review.useTracking(invocation().deployment.trackedBeforeScan);
     aim(review);
     many.release = releaseOf(session, std::move(review));
     if (many.release->review().count() > LockRelease::mostWeighed)
@@ -660,8 +703,8 @@ Status ForceReleaseCommand::checkBefore() const
 
 Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& selection) const
 {
-    const ReleaseReview& review = selection.release->review();
     const CounterNote counters = awaitCounters(session, *selection.release);
+    const ReleaseReview review = selection.release->review().withWritesConfirmed();
     if (invocation().json) {
         session.write(planJson(review, selection.holds));
     } else {
@@ -698,18 +741,21 @@ Result<int> ForceReleaseCommand::run(Session& session)
         noteIfReplica(session);
     if (invocation().dryRun)
         return showPlan(session, *selection);
-    if (const Status count = selection->holds.checkLimit(release.review()); !count)
+    const ReleaseReview offered = release.review().withWritesConfirmed();
+    if (const Status count = selection->holds.checkLimit(offered); !count)
         return fail(count.error());
     // Nobody is asked about what was not shown, nor about nothing.
-    const bool isAsked = asks() && release.review().targetCount() > 0;
+    const bool isAsked = asks() && offered.targetCount() > 0;
     if (!isAsked)
-        showUnaskedPlan(session, release.review());
-    if (release.review().targetCount() == 0)
+        showUnaskedPlan(session, offered);
+    if (offered.targetCount() == 0)
         return conclude(session, *selection);
     if (isAsked && !isConfirmed(session, release)) {
         session.note(Cli::tr("nothing was done, because your input did not match the confirmation text"));
         return session.exitStatus(1);
     }
+    if (const Status confirmed = isAsked ? confirmWrittenHolds(session, release) : Status(); !confirmed)
+        return fail(confirmed.error());
     acceptAll(release);
     send(session, release);
     if (release.failure())

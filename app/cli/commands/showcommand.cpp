@@ -23,6 +23,7 @@
 #include "memory/markfile.h"
 #include "memory/recall.h"
 #include "operations/inspect/inspectionrecord.h"
+#include "operations/release/acttext.h"
 #include "reports/facts/factjson.h"
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
@@ -246,6 +247,8 @@ ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
 
     for (const QByteArray& key : seen.together)
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key), false);
+    if (const QString others = multiLockText(seen); !others.isEmpty())
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "multi-lock"), others, false);
     for (const AuxiliaryFound& found : seen.auxiliary)
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
     return fields;

@@ -53,6 +53,13 @@ QString outcomeText(ReleaseOutcome outcome, bool isWrongToken)
     return Cli::tr("outcome unknown; the action was not retried");
 }
 
+/// If the token is the same, the holder may be too, and the error says what has happened.
+QString outcomeText(const ForceReleaseResult& result, bool isWrongToken)
+{
+    const bool hasSameToken = result.outcome == ReleaseOutcome::HolderChanged && result.error;
+    return hasSameToken ? Cli::tr("not released") : outcomeText(result.outcome, isWrongToken);
+}
+
 QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
 
 QString plannedText(const ForceReleaseResult& expected, bool isWrongToken)
@@ -65,9 +72,8 @@ QString plannedText(const ForceReleaseResult& expected, bool isWrongToken)
     case ReleaseOutcome::Refused:
         return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
     default:
-        return expected.error
-            ? outcomeText(expected.outcome, isWrongToken) + QStringLiteral(": ") + expected.error->detail
-            : outcomeText(expected.outcome, isWrongToken);
+        return expected.error ? outcomeText(expected, isWrongToken) + QStringLiteral(": ") + expected.error->detail
+                              : outcomeText(expected.outcome, isWrongToken);
     }
 }
 
@@ -384,6 +390,10 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
             text += style.width > 0 ? terminalImpactText(review, i, *described, style)
                                     : pipedImpactText(*candidate.impact, *described, review.act().act);
         }
+        // The full preview has this among its lines.
+        if (const QString others = multiLockText(candidate.found);
+            !described && review.count() == 1 && !others.isEmpty())
+            text += QStringLiteral("  %1\n").arg(others);
         if (wasWeighed)
             text += plannedActText(*candidate.impact, target, detail, style.width);
         for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
@@ -505,6 +515,20 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     return { question, fingerprint.right(confirmationLength).toLatin1() };
 }
 
+QString writtenHoldsQuestion(const ReleaseReview& review, const QList<qsizetype>& indexes)
+{
+    QString text;
+    for (const qsizetype index : indexes) {
+        if (const std::optional<Error> write = review.unconfirmedWriteAt(index))
+            text += Cli::tr("%1: %2").arg(displayText(review.at(index).seen.key), write->detail) + u'\n';
+    }
+    return text
+        + (indexes.size() == 1
+                ? Cli::tr("The holder is running, and may have begun another job. Continue anyway? Type yes: ")
+                : Cli::tr("These holders are running, and may have begun other jobs. Include their locks anyway? "
+                          "Type yes: "));
+}
+
 bool hasWrongToken(const ReleaseCandidate& candidate)
 {
     return candidate.isTokenGiven && candidate.found.exists && !mayBeHeldWith(candidate.found, candidate.seen.token);
@@ -516,10 +540,10 @@ QByteArray resultsText(
     QString text;
     for (const ForceReleaseResult& result : results) {
         const bool isWrongToken = keysWithWrongToken.contains(result.target.key);
-        text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result.outcome, isWrongToken);
+        text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result, isWrongToken);
         if (result.target.isOneOfSeveral && !result.target.expectedToken.isEmpty())
             text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
-        else if (result.outcome == ReleaseOutcome::HolderChanged)
+        else if (result.outcome == ReleaseOutcome::HolderChanged && !result.error)
             text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
         if (result.mayBeTakenOver() && result.outcome != ReleaseOutcome::Done)
             text += QStringLiteral(" (")

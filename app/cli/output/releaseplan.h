@@ -48,5 +48,8 @@ struct Confirmation {
 [[nodiscard]] QString leftOutText(qsizetype possible);
 /// The exit status for what came of the locks, or will come of them.
 [[nodiscard]] int statusOf(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection);
+/// The further confirmation for these locks of ReleaseReview::unconfirmedWrites(), in several lines. The answer is
+/// `yes`.
+[[nodiscard]] QString writtenHoldsQuestion(const ReleaseReview& review, const QList<qsizetype>& indexes);
 
 } // namespace lockscope::cli

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tui/boardselection.h"
 
+#include "families/model/ownerfield.h"
+
+#include <QDateTime>
+
 #include <algorithm>
 #include <tuple>
 
@@ -29,6 +33,9 @@ void BoardSelection::follow(const LockView& view)
 {
     m_tokens.removeIf([&view](QHash<LockId, QByteArray>::iterator selected) {
         const LockRecord* lock = view.record(selected.key());
+        if (lock && lock->renewals > 0
+            && isRenewedValue(selected.value(), lock->token, QDateTime::currentMSecsSinceEpoch()))
+            selected.value() = lock->token;
         return !lock || lock->token != selected.value();
     });
 }

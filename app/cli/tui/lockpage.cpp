@@ -30,6 +30,14 @@ QList<LockAnswer> counterAnswers(const ReleaseReview& review)
     return { { Cli::tr("Counters"), note.text, note.isWarning ? TextStyle::Warning : TextStyle::Plain } };
 }
 
+QStringList wrappedLines(const QString& text, int width)
+{
+    QStringList lines;
+    for (const QStringList paragraphs = text.split(u'\n'); const QString& paragraph : paragraphs)
+        lines += wrapped(paragraph, width);
+    return lines;
+}
+
 } // namespace
 
 LockPage::LockPage(Deployment& deployment, const LockRecord& lock, const WatchStatus& status, const LockFilter& filter)
@@ -124,9 +132,12 @@ void LockPage::onChanged()
     // Another holder is another case: everything is read anew, and wants its own reason.
     // A batch skips such a lock instead.
     if (isDeciding && !m_batches && candidate.look == ReleaseCandidate::Look::HolderChanged) {
-        const QString message = Cli::tr("The holder has changed, so nothing was released. The new holder is shown.");
+        const std::optional<Error> sameToken = m_release->review().forecast(0).error;
+        const QString message = sameToken
+            ? Cli::tr("Nothing was released: %1. The current hold is shown.").arg(sameToken->detail)
+            : Cli::tr("The holder has changed, so nothing was released. The new holder is shown.");
         // An `r` that was pressed in the list was meant for the previous holder.
-        if (std::exchange(m_isWanted, false))
+        if (std::exchange(m_isWanted, false) || m_isConfirmed)
             m_message = message;
         m_release->adopt(0);
         return stopAsking(message);
@@ -135,13 +146,16 @@ void LockPage::onChanged()
         = m_question != Question::None && m_question != Question::ArmForRestore && m_question != Question::Restore;
     if (isDeciding && isAskingToRelease && !m_batches && candidate.look == ReleaseCandidate::Look::Gone)
         stopAsking(Cli::tr("The lock is already gone. There is nothing to release."));
-    if (isDeciding && isAskingToRelease && m_batches && m_release->review().targetCount() == 0)
+    if (isDeciding && isAskingToRelease && m_batches && m_release->review().allLooked() && offered().targetCount() == 0)
         stopAsking(whyNot());
     if (m_isWanted && m_release->review().allLooked())
         begin();
     if (m_question == Question::Caution && !nextCaution())
         ask(); // a later look has settled it
-    if (isDeciding && m_release->differs() && m_question == Question::None)
+    const bool wasHeldBack = isDeciding && m_release->differs() && std::exchange(m_isConfirmed, false);
+    if (wasHeldBack && !m_release->review().unconfirmedWrites().isEmpty())
+        confirmOrAskAgain();
+    else if (wasHeldBack)
         m_message = Cli::tr("Nothing was sent: the lock changed after you confirmed the action.");
     Q_EMIT changed();
 }
@@ -151,8 +165,10 @@ void LockPage::stopAsking(const QString& why)
     if (m_question != Question::None)
         m_message = why;
     m_question = Question::None;
+    m_isConfirmed = false;
     m_reason.clear();
     m_release->decide([](ReleaseReview& review) {
+        review.withdrawWriteConfirmations();
         for (const ReleaseCaution caution : releaseCautions)
             review.accept(caution, false);
     });
@@ -168,7 +184,7 @@ QString LockPage::whyNot() const
                        "and run watch without --read-only.");
     if (m_deployment->writeAccess().readOnly)
         return Cli::tr("This connection is read-only. To release locks, run watch without --read-only.");
-    const ReleaseReview& review = m_release->review();
+    const ReleaseReview review = offered();
     if (m_release->step() != LockRelease::Step::Deciding)
         return Cli::tr("Done. Press Esc to go back.");
     if (!review.allLooked())
@@ -195,8 +211,9 @@ void LockPage::begin()
 
 std::optional<ReleaseCaution> LockPage::nextCaution() const
 {
+    const ReleaseReview review = offered();
     for (const ReleaseCaution caution : releaseCautions) {
-        if (!m_release->review().isAccepted(caution) && !m_release->review().cautions(caution).isEmpty())
+        if (!review.isAccepted(caution) && !review.cautions(caution).isEmpty())
             return caution;
     }
     return {};
@@ -256,7 +273,7 @@ void LockPage::ask()
 
 QString LockPage::questionText() const
 {
-    const ReleaseReview& review = m_release->review();
+    const ReleaseReview review = offered();
     switch (m_question) {
     case Question::None:
         break;
@@ -270,6 +287,8 @@ QString LockPage::questionText() const
         return Cli::tr("PRODUCTION is read-only. Enable writes for one minute? Type yes: ");
     case Question::Confirm:
         return confirmationOf(review, m_deployment->writeAccess().environment).question;
+    case Question::Written:
+        return writtenHoldsQuestion(m_release->review(), m_written);
     case Question::Restore:
         return m_batches
             ? Cli::tr("Restore %n locks with their previous values and remaining TTLs? Type yes: ", nullptr,
@@ -304,8 +323,10 @@ void LockPage::answer(const QString& text)
         m_reason = typed;
         return ask();
     }
+    if (m_question == Question::Written)
+        return answerWritten(typed == u"yes");
     const QByteArray expected = m_question == Question::Confirm
-        ? confirmationOf(m_release->review(), m_deployment->writeAccess().environment).expected
+        ? confirmationOf(offered(), m_deployment->writeAccess().environment).expected
         : QByteArray("yes");
     if (typed.toUtf8() != expected)
         return stopAsking(Cli::tr("Canceled because you did not type %1.").arg(QString::fromUtf8(expected)));
@@ -321,9 +342,32 @@ void LockPage::answer(const QString& text)
     }
     if (nextCaution())
         return ask(); // a later look has found it
-    m_question = Question::None;
+    confirmOrAskAgain();
+}
+
+/// A hold that was written since its preview needs a further confirmation.
+void LockPage::confirmOrAskAgain()
+{
+    m_line = LineEditor();
+    m_written = m_release->review().unconfirmedWrites();
+    m_question = m_written.isEmpty() ? Question::None : Question::Written;
+    if (m_question == Question::Written)
+        return;
+
     m_lastReason = m_reason;
     m_release->confirm({ m_reason, {}, m_batches ? batchLocksPerSecond : 0 });
+    m_isConfirmed = m_release->step() == LockRelease::Step::Checking;
+}
+
+void LockPage::answerWritten(bool isConfirmed)
+{
+    if (!isConfirmed && !m_batches)
+        return stopAsking(Cli::tr("Canceled. Nothing was changed."));
+
+    m_release->decide([this, isConfirmed](ReleaseReview& review) { review.answerWrites(m_written, isConfirmed); });
+    // Declining may have left nothing to release, which ends the questions.
+    if (m_question == Question::Written)
+        confirmOrAskAgain();
 }
 
 bool LockPage::take(const TerminalInput& input)
@@ -339,6 +383,7 @@ bool LockPage::take(const TerminalInput& input)
         return true;
     }
     if (input.kind == Kind::Escape && m_release && m_release->step() == LockRelease::Step::Checking) {
+        m_isConfirmed = false;
         m_release->stop();
         m_message = Cli::tr("Canceled. Nothing was changed.");
         return true;
@@ -364,7 +409,7 @@ bool LockPage::offersNextBatch() const
 {
     if (!m_batches || !m_batches->hasNext() || isSending())
         return false;
-    return isDone() || (m_release->review().allLooked() && m_release->review().targetCount() == 0);
+    return isDone() || (m_release->review().allLooked() && offered().targetCount() == 0);
 }
 
 bool LockPage::takeForBatch(const TerminalInput& input)
@@ -398,7 +443,7 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
 {
     if (m_batches)
         return counterAnswers(m_release->review())
-            + m_batches->answers(m_release->review(), isDone(), m_restores.text());
+            + m_batches->answers(isDone() ? m_release->review() : offered(), isDone(), m_restores.text());
     if (!m_release) {
         QList<LockAnswer> answers = lockAnswers(&*m_lock, nullptr, now, nowMs);
         if (m_isGone)
@@ -431,7 +476,7 @@ int LockPage::drawBottom(Terminal& terminal)
     QStringList lines;
     const bool isAsked = m_question != Question::None;
     if (isAsked)
-        lines = wrapped(questionText(), width);
+        lines = wrappedLines(questionText(), width);
     else if (m_batches && isDone())
         lines = wrapped(ReleaseBatches::summary(m_release->review()) + QLatin1Char(' ') + m_message, width);
     else if (const QByteArray done = results(); !done.isEmpty() && !m_batches)

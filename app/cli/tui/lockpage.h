@@ -39,7 +39,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, ArmForRestore, Restore };
+    enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, Written, ArmForRestore, Restore };
 
     void startRelease(ReleaseReview review);
     [[nodiscard]] bool isDone() const;
@@ -51,6 +51,10 @@ private:
     void begin();
     void ask();
     void answer(const QString& text);
+    void confirmOrAskAgain();
+    void answerWritten(bool isConfirmed);
+    /// What the questions are about: the review, including the holds that will need a further confirmation.
+    [[nodiscard]] ReleaseReview offered() const { return m_release->review().withWritesConfirmed(); }
     void arm();
     void restore();
     [[nodiscard]] bool isRestoring() const { return m_restore && m_restore->isBusy(); }
@@ -71,6 +75,8 @@ private:
     CommandTarget m_commandTarget;
     bool m_isGone = false;
     bool m_isWanted = false; ///< its end, as soon as it is read
+    bool m_isConfirmed = false; ///< the last read before the release is awaited
+    QList<qsizetype> m_written; ///< the locks that Question::Written is about
     Question m_question = Question::None;
     LineEditor m_line;
     HolderList m_holders;

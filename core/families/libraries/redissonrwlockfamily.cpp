@@ -151,6 +151,11 @@ public:
         return { WaiterSource::Kind::Channel, redissonPrefixed("redisson_rwlock", key) };
     }
 
+    [[nodiscard]] QByteArray holderLeaseKey(const QByteArray& key, const QByteArray& token) const override
+    {
+        return isWriter(token) ? QByteArray() : QByteArray(redissonTagged(key) + ':' + token + ":rwlock_timeout:1");
+    }
+
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {
         constexpr const char* version = "Redisson 4.7";

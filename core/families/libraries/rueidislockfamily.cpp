@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/randomtoken.h"
-#include "families/model/bytetests.h"
 #include "families/model/families.h"
 #include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
+#include "families/model/rueidisnames.h"
 #include "families/model/stringfamily.h"
 
 #include <QCoreApplication>
@@ -14,8 +14,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* rueidislockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'rueidislock:' that has a 24-byte value and a TTL");
+constexpr const char* rueidislockNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key prefixed with 'rueidislock:' or 'valkeylock:' that has a 24-byte value and a TTL");
+constexpr const char* rueidislockCopyAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key named PREFIX:I:NAME, where I numbers its copies, that has 24 random bytes and a TTL");
 constexpr const char* siblingRole = QT_TRANSLATE_NOOP(
     "lockscope::Roles", "another copy of the same lock; a client must hold a majority of the copies");
 constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
@@ -26,16 +28,26 @@ constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Rec
 
 constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
 
-constexpr QByteArrayView rueidislockPrefix = "rueidislock:";
 constexpr int usualKeys = 3;
 
 Recognition recogniseRueidislock(const KeySample& sample)
 {
-    if (sample.value.size() != 24 || sample.ttlMs < 0 || !sample.key.startsWith(rueidislockPrefix))
+    constexpr qint64 longestUsualTtlMs = 600'000;
+    if (sample.value.size() != rueidisTokenBytes || sample.ttlMs < 0)
         return {};
-    const QByteArrayView rest = QByteArrayView(sample.key).sliced(rueidislockPrefix.size());
-    const qsizetype colon = rest.indexOf(':');
-    return colon > 0 && isDecimal(rest.first(colon)) ? Recognition { 0.95F, rueidislockNameAndToken } : Recognition {};
+    if (rueidisDefaultIndexOf(sample.key) >= 0)
+        return { 0.95F, rueidislockNameAndToken };
+    if (rueidisTellingKeyOf(sample).isEmpty())
+        return {};
+
+    // Nonces and encryption keys have this size too, so another prefix needs a second copy or the library's scripts.
+    if (sample.hasTellingKey == true && sample.ttlMs <= longestUsualTtlMs)
+        return { 0.8F, rueidislockCopyAndToken };
+    // The first copy can be read before the second is written, and with several numbers the wrong key may be asked for.
+    const bool mayHaveUnseenCopy = sample.key.contains(":0:") || rueidisSiblingsOf(sample.key).size() >= usualKeys;
+    if (sample.hasTellingKey == false && !mayHaveUnseenCopy)
+        return {};
+    return { 0.4F, rueidislockCopyAndToken };
 }
 
 constexpr const char* siblingsToo = R"(for i = 2, #KEYS do
@@ -45,21 +57,9 @@ end
 )";
 constexpr const char* swapSiblings = "for i = 2, #leased do redis.call('SET', leased[i], ARGV[3]) end\n";
 
-QList<QByteArray> siblingsOf(const QByteArray& key)
-{
-    const QByteArray name = key.mid(key.indexOf(':', rueidislockPrefix.size()));
-    QList<QByteArray> siblings;
-    for (int i = 0; i < usualKeys; ++i) {
-        const QByteArray sibling = rueidislockPrefix.toByteArray() + QByteArray::number(i) + name;
-        if (sibling != key)
-            siblings.append(sibling);
-    }
-    return siblings;
-}
-
 constexpr const char* rueidislockSkipsKey = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
-    "rueidislock needs only the first two of its three keys, so its clients would ignore this one. Acquire "
-    "rueidislock:0:NAME instead");
+    "rueidislock and valkeylock need only the first two of their three keys, so their clients would ignore this one. "
+    "Acquire rueidislock:0:NAME or valkeylock:0:NAME instead");
 
 class RueidislockFamily final : public StringFamily {
 public:
@@ -68,7 +68,7 @@ public:
     [[nodiscard]] QList<AuxiliaryKey> auxiliaryKeys(const QByteArray& key) const override
     {
         QList<AuxiliaryKey> keys;
-        for (const QByteArray& sibling : siblingsOf(key))
+        for (const QByteArray& sibling : rueidisSiblingsOf(key))
             keys.append({ sibling, siblingRole });
         return keys;
     }
@@ -77,7 +77,7 @@ public:
         // A larger majority than the default has additional keys. A release does not reach them, so they stay apart.
         QList<QByteArray> keys = releaseKeys(key);
         std::ranges::sort(keys);
-        return keys.size() == usualKeys ? keys : QList<QByteArray>();
+        return rueidisDefaultIndexOf(key) < usualKeys ? keys : QList<QByteArray>();
     }
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {
@@ -95,11 +95,11 @@ public:
     }
     [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
     {
-        return ReleaseTransaction { .siblingKeys = siblingsOf(key) };
+        return ReleaseTransaction { .siblingKeys = rueidisSiblingsOf(key) };
     }
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
     {
-        return QList<QByteArray> { key } + siblingsOf(key);
+        return QList<QByteArray> { key } + rueidisSiblingsOf(key);
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {
@@ -120,7 +120,7 @@ public:
     [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
     {
         // A client acquires the keys in order. It stops at the first one that is held, or when it has a majority.
-        const bool isBeyondMajority = key.startsWith("rueidislock:2:");
+        const bool isBeyondMajority = rueidisDefaultIndexOf(key) == usualKeys - 1;
         return isBeyondMajority ? OwnLockRule { .claim = NameClaim::Certain, .obstacle = rueidislockSkipsKey }
                                 : OwnLockRule();
     }
@@ -132,8 +132,9 @@ std::unique_ptr<LockFamily> makeRueidislockFamily()
 {
     return std::make_unique<RueidislockFamily>(StringFamily::Description {
         .name = "rueidislock",
-        .facts
-        = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
+        .facts = { "rueidislock and valkeylock (Go)",
+            "`PREFIX:I:NAME`, strings; the default prefix is `rueidislock` or `valkeylock`; by default I is 0 to 2, "
+            "and two keys form a majority",
             "24 random bytes", "5 s by default, renewed every 2.5 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
                 "the holder's context is canceled as soon as the holder loses a majority of its keys") },

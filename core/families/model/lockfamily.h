@@ -183,6 +183,11 @@ public:
     [[nodiscard]] virtual bool createsFreshKey() const;
     /// The key whose holders exclude the holders of `key`, such as the writer's key for readers; empty by default.
     [[nodiscard]] virtual QByteArray excludingKey(const QByteArray& key) const;
+    /// The key whose TTL is the lease of this holder alone, if the lock's own key does not store it; empty by default.
+    [[nodiscard]] virtual QByteArray holderLeaseKey(const QByteArray& /*key*/, const QByteArray& /*token*/) const
+    {
+        return {};
+    }
     /// The counter of fencing tokens beside this lock; empty by default.
     [[nodiscard]] virtual QByteArray fencingCounter(const QByteArray& key) const;
     /// By the keyspace event's name (`set`, `hincrby`…). By default that of a string key.

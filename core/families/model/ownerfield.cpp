@@ -4,6 +4,7 @@
 #include "base/projection.h"
 #include "base/text/letters.h"
 #include "families/model/elements.h"
+#include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 
 #include <QDateTime>
@@ -111,7 +112,65 @@ QByteArray luaPatternLiteral(const QByteArray& text)
     return literal;
 }
 
+/// A time has at least ten digits or a label, which is followed by `=` or a quote. Traces ask for every token, and most
+/// tokens can skip the regular expression.
+bool mayContainChangingNumber(QByteArrayView value)
+{
+    constexpr qsizetype epochDigits = 10;
+    qsizetype digits = 0;
+    for (const char c : value) {
+        const bool endsHourOfDate = c == ':' && digits == 2 && value.contains('-');
+        digits = isDigit(c) ? digits + 1 : 0;
+        if (digits == epochDigits || endsHourOfDate || c == '=' || c == '"' || c == '\'')
+            return true;
+    }
+    return false;
+}
+
+/// Whether `test` accepts one of the longest runs of the characters that `isInWord` accepts.
+template <typename IsInWord, typename Test> bool anyWordOf(QByteArrayView value, IsInWord isInWord, Test test)
+{
+    for (auto start = value.begin(); start != value.end();) {
+        const auto end = std::find_if_not(start, value.end(), isInWord);
+        if (test(QByteArrayView(start, end)))
+            return true;
+        start = std::find_if(end, value.end(), isInWord);
+    }
+    return false;
+}
+
 } // namespace
+
+bool hasRandomWord(QByteArrayView value)
+{
+    constexpr qsizetype shortestRandomWord = 13;
+    const auto isAlphanumericByte = [](char c) { return isLetter(c) || isDigit(c); };
+    const auto isBase64Byte = [&](char c) { return isAlphanumericByte(c) || QByteArrayView("-_+/").contains(c); };
+    const auto isRandom = [](QByteArrayView word) {
+        return word.size() >= shortestRandomWord && valueSenseOf(word).kind == ValueKind::Random;
+    };
+    // The generated name of a pod also has dashes and looks random, but it has no capital letters.
+    const auto isRandomBase64
+        = [&](QByteArrayView word) { return std::ranges::any_of(word, isCapital) && isRandom(word); };
+
+    return containsDashedUuid(value) || anyWordOf(value, isAlphanumericByte, isRandom)
+        || anyWordOf(value, isBase64Byte, isRandomBase64);
+}
+
+QByteArrayList holdPartsOf(const QByteArray& value, qint64 nowMs)
+{
+    if (!mayContainChangingNumber(value))
+        return {};
+
+    const QByteArrayList parts = fixedPartsOf(value, double(nowMs));
+    return parts.size() > 1 && std::ranges::any_of(parts, hasRandomWord) ? parts : QByteArrayList();
+}
+
+bool isRenewedValue(const QByteArray& earlier, const QByteArray& later, qint64 nowMs)
+{
+    // The deadline in the earlier value may have passed by now, so the later value is the one to split.
+    return earlier != later && hasFixedParts(earlier, holdPartsOf(later, nowMs));
+}
 
 OwnerField exactOwnerField(const KeyElement& field) { return { field.name, field.value, { field.value } }; }
 
@@ -126,26 +185,30 @@ OwnerFieldsByToken ownersInValues(const KeySample& sample)
     return owners;
 }
 
-bool namesSameOwner(const OwnerField& field, QByteArrayView value)
+bool hasFixedParts(QByteArrayView value, const QByteArrayList& parts)
 {
-    for (qsizetype i = 0; i < field.fixedParts.size(); ++i) {
-        const QByteArray& part = field.fixedParts.at(i);
+    for (qsizetype i = 0; i < parts.size(); ++i) {
+        const QByteArray& part = parts.at(i);
         const qsizetype digits = i == 0 ? 0 : std::ranges::find_if_not(value, isPartOfNumber) - value.begin();
         if ((i > 0 && digits == 0) || !value.sliced(digits).startsWith(part))
             return false;
         value = value.sliced(digits + part.size());
     }
-    return !field.fixedParts.isEmpty() && value.isEmpty();
+    return !parts.isEmpty() && value.isEmpty();
 }
 
-QByteArray ownerLuaPattern(const OwnerField& field)
+QByteArray fixedPartsLuaPattern(const QByteArrayList& parts)
 {
-    if (field.fixedParts.isEmpty())
+    if (parts.isEmpty())
         return "[^%s%S]"; // matches nothing
 
-    const auto literals = mapTo<QByteArrayList>(field.fixedParts, luaPatternLiteral);
+    const auto literals = mapTo<QByteArrayList>(parts, luaPatternLiteral);
     return '^' + literals.join("[%d.]+") + '$';
 }
+
+bool namesSameOwner(const OwnerField& field, QByteArrayView value) { return hasFixedParts(value, field.fixedParts); }
+
+QByteArray ownerLuaPattern(const OwnerField& field) { return fixedPartsLuaPattern(field.fixedParts); }
 
 bool haveSameOwner(const QList<OwnerField>& confirmed, const QList<OwnerField>& current)
 {

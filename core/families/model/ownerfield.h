@@ -6,7 +6,21 @@
 
 namespace lockscope {
 
-// Which part of a hash field's value belongs to a hold. No I/O; thread-safe.
+// Which part of a value belongs to a hold. No I/O; thread-safe.
+
+/// What identifies the hold of a string whose holder renews by rewriting a time in it: the value, split at its future
+/// times and labeled heartbeats. Empty if the value has no such time, or if the rest has no random part, because the
+/// whole value identifies the hold then. `nowMs` is in milliseconds since the epoch.
+[[nodiscard]] QByteArrayList holdPartsOf(const QByteArray& value, qint64 nowMs);
+/// Whether `later`, which was read at `nowMs`, differs from `earlier` only as by a renewal. The caller must not have
+/// seen the key free in between.
+[[nodiscard]] bool isRenewedValue(const QByteArray& earlier, const QByteArray& later, qint64 nowMs);
+/// Whether `value` consists of these parts with a number between each two. False if there are no parts.
+[[nodiscard]] bool hasFixedParts(QByteArrayView value, const QByteArrayList& parts);
+/// The Lua pattern that matches the same values as hasFixedParts().
+[[nodiscard]] QByteArray fixedPartsLuaPattern(const QByteArrayList& parts);
+/// Whether the value contains a UUID or another generated identifier. A host name, a process ID or a time is none.
+[[nodiscard]] bool hasRandomWord(QByteArrayView value);
 
 /// A field whose whole value stays the same during a hold.
 [[nodiscard]] OwnerField exactOwnerField(const KeyElement& field);

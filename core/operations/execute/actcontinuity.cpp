@@ -34,6 +34,15 @@ end
 local ARGV = {unpack(ARGV, 1, own_arguments)}
 )";
 
+// The additional argument is a pattern. The family's script then compares the token as usual.
+constexpr const char* renewedTokenScript = R"(local ARGV = {unpack(ARGV)}
+do
+    local pattern = table.remove(ARGV)
+    local value = redis.call('TYPE', KEYS[1]).ok == 'string' and redis.call('GETRANGE', KEYS[1], 0, 1024)
+    if value and string.find(value, pattern) then ARGV[1] = value end
+end
+)";
+
 /// The least and the greatest PTTL.
 std::pair<qint64, qint64> ttlRangeOf(SteadyTime deadline, SteadyTime now)
 {
@@ -74,6 +83,16 @@ ActCall withOwnerCheck(ActCall call, const QList<OwnerField>& fields)
     for (const OwnerField& field : fields)
         call.arguments << field.name << ownerLuaPattern(field);
     call.arguments << QByteArray::number(fields.size());
+    return call;
+}
+
+ActCall withRenewedToken(ActCall call, const QByteArrayList& parts)
+{
+    if (parts.isEmpty())
+        return call;
+
+    call.source.prepend(renewedTokenScript);
+    call.arguments << fixedPartsLuaPattern(parts);
     return call;
 }
 

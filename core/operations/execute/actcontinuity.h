@@ -22,5 +22,7 @@ struct ActContinuity {
 
 /// `call`, whose script first replies ["new owner"] if one of these fields names another owner.
 [[nodiscard]] ActCall withOwnerCheck(ActCall call, const QList<OwnerField>& fields);
+/// `call`, whose script first takes a string with these parts (holdPartsOf()) for the expected token.
+[[nodiscard]] ActCall withRenewedToken(ActCall call, const QByteArrayList& parts);
 
 } // namespace lockscope

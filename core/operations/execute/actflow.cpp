@@ -74,8 +74,8 @@ void ActFlow::send(bool otherSlots)
 {
     if (m_result.target.withoutScript)
         return sendTransaction(otherSlots);
-    ActCall call = withOwnerCheck(m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now()),
-        m_result.target.ownerFields);
+    ActCall call = withRenewedToken(actCall(m_family, m_result.target, otherSlots), m_result.target.tokenParts);
+    call = withOwnerCheck(m_continuity.guarded(std::move(call), m_clock.now()), m_result.target.ownerFields);
     call.source = withSideKeyAccess(call.source);
     // EXEC ends a WATCH, and a reconnection or a redirect loses it.
     if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()

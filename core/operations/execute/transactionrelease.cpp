@@ -185,7 +185,7 @@ void TransactionQueue::watch()
 void TransactionQueue::compare()
 {
     const TransactionJob& job = m_jobs.front();
-    const QByteArray& expected = job.target.expectedToken;
+    const bool isExpected = m_lock.length == m_lock.sample.value.size() && job.target.expects(m_lock.sample.value);
     const char* counts = job.transaction.isSharedForm ? countedBy(m_lock.sample) : nullptr;
     if (m_lock.error) {
         refuse(m_lock.error->serverCode == "WRONGTYPE" ? wrongTypeError(m_lock.type) : *m_lock.error);
@@ -193,7 +193,7 @@ void TransactionQueue::compare()
         finish(ReleaseOutcome::AlreadyGone);
     } else if (counts) {
         refuse(makeError(ErrorKind::NotSupported, QCoreApplication::translate("lockscope::Counts", counts)));
-    } else if (!job.target.anyToken && (m_lock.length != expected.size() || m_lock.sample.value != expected)) {
+    } else if (!job.target.anyToken && !isExpected) {
         finish(ReleaseOutcome::HolderChanged);
     } else if (!job.continuity.acceptsTtl(m_lock.sample.ttlMs, steadyNow())
         || (job.continuity.keyDeadline == noDeadline && job.attempts > 0)) {

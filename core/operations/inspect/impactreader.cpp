@@ -2,7 +2,6 @@
 #include "operations/inspect/impactreader.h"
 
 #include "connections/observedserver.h"
-#include "families/libraryhabits.h"
 #include "locks/lockage.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/inspect/holdersnapshot.h"
@@ -22,14 +21,6 @@
 namespace lockscope {
 
 namespace {
-
-/// A watchdog gives all locks of a thread the same expiry time, so only a longer, fixed lease shows that they belong
-/// together.
-bool mayHaveWatchdog(const LockInspection& lock)
-{
-    const LibraryHabits& habits = habitsOf(lock.family);
-    return habits.lease && lock.ttlMs <= habits.lease->ttl.count();
-}
 
 /// `facts` are those of `info`.
 AgeDoubt idleDoubtOfRead(
@@ -99,13 +90,12 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
         self->answered();
     });
     const FamilyId id = m_impact.seen.family;
-    const bool isMultiLock = habitsOf(id).formsMultiLocks;
     // Libraries that lock several keys at once always set a TTL.
     if (findsOtherKeys && m_impact.seen.hasToken && m_impact.seen.ttlMs >= 0 && id != FamilyId::None
-        && (isMultiLock || m_registry.family(id).spansKeys(m_impact.seen.token))) {
+        && m_registry.family(id).spansKeys(m_impact.seen.token)) {
         ++m_awaited;
-        findSameToken(m_connection, m_impact.seen.key, isMultiLock ? KeyType::Hash : KeyType::String,
-            m_impact.seen.token, [self](QByteArrayList keys, bool isComplete) {
+        findSameToken(
+            m_connection, m_impact.seen.key, m_impact.seen.token, [self](QByteArrayList keys, bool isComplete) {
                 self->m_impact.mayHaveMoreKeys = !isComplete;
                 self->takeOtherKeys(std::move(keys));
                 self->answered();
@@ -144,10 +134,9 @@ void ImpactReader::takeOtherKeys(QByteArrayList keys)
         const FamilyMatch match = m_registry.recognise({ key, lock.token, lock.ttlMs });
         return match.id != FamilyId::None && match.own == Verdict::Lock;
     };
-    const bool isMultiLock = habitsOf(lock.family).formsMultiLocks;
-    if (!isMultiLock && isLock(lock.key))
+    if (isLock(lock.key))
         keys.removeIf(std::not_fn(isLock));
-    (isMultiLock && mayHaveWatchdog(lock) ? m_impact.ofSameThread : lock.together) = std::move(keys);
+    lock.together = std::move(keys);
 }
 
 void ImpactReader::askServer()

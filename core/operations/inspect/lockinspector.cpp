@@ -49,6 +49,7 @@ public:
 
 private:
     void sendReads();
+    void readIdleTime();
     template <typename Reader> ReplyHandler taking(Reader reader)
     {
         return [self = shared_from_this(), reader](const Result<ReplyView>& reply) {
@@ -81,6 +82,7 @@ private:
     void takeAge(qint64 sinceMs);
     void readAround();
     void readWaiterDeadlines(const QByteArray& sortedSet);
+    void readHolderLeases(const LockFamily& family);
     void readOwnerFields(const LockFamily& family);
     void ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index = 0);
     void answered();
@@ -108,6 +110,16 @@ void Inspection::readKey(const QByteArrayList& holders)
     identifyServer(m_connection, [self = shared_from_this()] { self->sendReads(); });
 }
 
+/// LFU policies refuse the command.
+void Inspection::readIdleTime()
+{
+    m_connection.send(
+        { "OBJECT", "IDLETIME", m_sample.key }, [self = shared_from_this()](const Result<ReplyView>& reply) {
+            if (reply && reply->kind() == ReplyKind::Integer)
+                self->m_seen.idleSeconds = reply->toInteger(-1);
+        });
+}
+
 void Inspection::sendReads()
 {
     const QByteArray& key = m_sample.key;
@@ -120,11 +132,7 @@ void Inspection::sendReads()
     // As the watch does: what a lock is called must not depend on who looks at it.
     probeFingerprints(
         m_connection, m_registry, [self](const ServedLibraries& served) { self->m_served = served.families; });
-    // First, because reading the value resets it; LFU policies refuse it.
-    m_connection.send({ "OBJECT", "IDLETIME", key }, [self](const Result<ReplyView>& reply) {
-        if (reply && reply->kind() == ReplyKind::Integer)
-            self->m_seen.idleSeconds = reply->toInteger(-1);
-    });
+    readIdleTime(); // first, because reading the value resets it
     // For every key, because this also tells watches that the following access is Lockscope's (watch/pollwatch.h).
     m_connection.send({ "OBJECT", "REFCOUNT", key },
         [self](const Result<ReplyView>& reply) { self->m_isValueShared = !reply || reply->toInteger() != 1; });
@@ -172,6 +180,9 @@ void Inspection::readElements(KeyType type)
         if (structure.error) {
             self->refuse(*structure.error);
         } else {
+            const auto elapsed = std::chrono::ceil<Milliseconds>(self->m_clock.now() - self->m_startedAt);
+            if (!isSameLease(self->m_seen.ttlMs, structure.keyTtlMs, elapsed))
+                self->m_seen.idleSeconds = std::min<qint64>(self->m_seen.idleSeconds, 0);
             self->m_seen.ttlMs = structure.ttlMs;
             self->m_seen.elements = structure.size;
             self->m_sample.size = structure.size;
@@ -179,6 +190,9 @@ void Inspection::readElements(KeyType type)
         }
         self->conclude();
     };
+    // Without a TTL, only the idle time itself can show a write since the previous round trip.
+    if (m_seen.idleSeconds > 0 && m_seen.ttlMs < 0 && m_connection.supportsNoTouch())
+        readIdleTime();
     announceRead();
     readStructure(m_connection, m_sample.key, type, std::move(read), false, m_bytes);
 }
@@ -188,6 +202,7 @@ void Inspection::conclude()
     if (m_error)
         return m_handler(tl::unexpected(*m_error));
     m_seen.at = m_clock.now();
+    m_seen.keepsIdleTime = m_connection.supportsNoTouch();
     m_seen.ttlErrorMs = qint32(std::chrono::duration_cast<Milliseconds>(m_seen.at - m_startedAt).count());
     m_seen.atMs = m_clock.wallNow().toMSecsSinceEpoch();
     m_seen.exists = m_seen.type != "none" && m_seen.ttlMs != -2;
@@ -355,6 +370,7 @@ void Inspection::readAround()
         m_seen.fence = fenceOfToken(m_seen.token);
     ++m_awaited; // until all is asked
     readOwnerFields(family);
+    readHolderLeases(family);
     for (const AuxiliaryKey& auxiliary : family.auxiliaryKeys(m_seen.key))
         readAuxiliary(auxiliary);
     if (const QByteArray counter = family.fencingCounter(m_seen.key); !counter.isEmpty()) {
@@ -401,6 +417,30 @@ void Inspection::readWaiterDeadlines(const QByteArray& sortedSet)
                 seen.waiterDeadlinesMs[waiter] = qint64(score);
         }
     });
+}
+
+/// Of the wanted holders, and of the first ones in case the operator selects them next.
+void Inspection::readHolderLeases(const LockFamily& family)
+{
+    constexpr size_t mostUnwanted = 20;
+    QByteArrayList tokens = m_wantedHolders;
+    for (size_t i = 0; i < std::min(m_seen.holders.size(), mostUnwanted); ++i) {
+        if (!m_wantedHolders.contains(m_seen.holders[i].token))
+            tokens.append(m_seen.holders[i].token);
+    }
+
+    for (const QByteArray& token : std::as_const(tokens)) {
+        const QByteArray leaseKey = family.holderLeaseKey(m_seen.key, token);
+        if (leaseKey.isEmpty())
+            continue;
+
+        ++m_awaited;
+        m_connection.send({ "PTTL", leaseKey }, [self = shared_from_this(), token](const Result<ReplyView>& reply) {
+            if (const qint64 ttlMs = reply ? reply->toInteger(-1) : -1; ttlMs != -1)
+                self->m_seen.holderLeasesMs.insert(token, std::max<qint64>(ttlMs, 0));
+            self->answered();
+        });
+    }
 }
 
 void Inspection::readOwnerFields(const LockFamily& family)

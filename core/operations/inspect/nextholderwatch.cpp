@@ -3,6 +3,7 @@
 
 #include "base/async/singleshot.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerfield.h"
 #include "families/publictoken.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/lockinspector.h"
@@ -160,7 +161,9 @@ std::optional<NextHolder> NextHolderWatch::identifiedHolder() const
             continue;
 
         NextHolder next;
-        next.kind = *token == m_lock.released ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
+        const qint64 nowMs = m_clock.wallNow().toMSecsSinceEpoch();
+        const bool isOldHolder = *token == m_lock.released || isRenewedValue(m_lock.released, *token, nowMs);
+        next.kind = isOldHolder ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
         const bool mayBeOtherOwner = *token == m_lock.released && master.isTokenAmbiguous;
         if (mayBeOtherOwner || actingFamily(m_registry, master.family).isSharedToken(*token))
             next.kind = NextHolder::Kind::Unidentified;

@@ -13,11 +13,10 @@ constexpr qint64 sameLeaseMs = 1000;
 
 class SameToken : public std::enable_shared_from_this<SameToken> {
 public:
-    SameToken(Connection& connection, const QByteArray& key, KeyType type, const QByteArray& token,
+    SameToken(Connection& connection, const QByteArray& key, const QByteArray& token,
         UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
         : m_connection(connection)
         , m_key(key)
-        , m_isHash(type == KeyType::Hash)
         , m_token(token)
         , m_handler(std::move(handler))
     {
@@ -26,8 +25,7 @@ public:
     void readPage(const QByteArray& cursor)
     {
         ++m_awaited;
-        m_connection.send(m_isHash ? Command { "SCAN", cursor, "COUNT", pageKeys, "TYPE", "hash" }
-                                   : Command { "SCAN", cursor, "COUNT", pageKeys },
+        m_connection.send({ "SCAN", cursor, "COUNT", pageKeys },
             [self = shared_from_this()](const Result<ReplyView>& reply) { self->takePage(reply); });
     }
 
@@ -35,7 +33,7 @@ private:
     void takePage(const Result<ReplyView>& reply)
     {
         const ReplyView keys = reply ? reply->at(1) : ReplyView();
-        m_seen += m_isHash ? QByteArray(pageKeys).toInt() : keys.size();
+        m_seen += keys.size();
         const QByteArray cursor = reply ? reply->at(0).toByteArray() : QByteArray("0");
         ++m_awaited;
         m_connection.send({ "PTTL", m_key }, [self = shared_from_this()](const Result<ReplyView>& ttl) {
@@ -74,15 +72,6 @@ private:
     void compare(const QByteArray& key)
     {
         ++m_awaited;
-        if (m_isHash) {
-            m_connection.send(
-                { "HSCAN", key, "0", "COUNT", "2" }, [self = shared_from_this(), key](const Result<ReplyView>& page) {
-                    if (page && page->at(1).size() == 2 && page->at(1).at(0).bytes() == self->m_token)
-                        self->m_found.insert(key);
-                    self->answered();
-                });
-            return;
-        }
         // One byte more than the token has: a longer value only begins like it.
         m_connection.send({ "GETRANGE", key, "0", QByteArray::number(m_token.size()) },
             [self = shared_from_this(), key](const Result<ReplyView>& value) {
@@ -99,7 +88,6 @@ private:
 
     Connection& m_connection;
     const QByteArray m_key;
-    const bool m_isHash;
     const QByteArray m_token;
     UniqueFunction<void(QByteArrayList, bool isComplete)> m_handler;
     std::set<QByteArray> m_found;
@@ -112,10 +100,10 @@ private:
 
 } // namespace
 
-void findSameToken(Connection& connection, const QByteArray& key, KeyType type, const QByteArray& token,
+void findSameToken(Connection& connection, const QByteArray& key, const QByteArray& token,
     UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
 {
-    std::make_shared<SameToken>(connection, key, type, token, std::move(handler))->readPage("0");
+    std::make_shared<SameToken>(connection, key, token, std::move(handler))->readPage("0");
 }
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "base/lookup.h"
 #include "base/text/bytetext.h"
+#include "families/model/ownerfield.h"
 #include "operations/model/operationtext.h"
 #include "redis/scriptprobe.h"
 
@@ -55,7 +56,7 @@ Error scriptRequiredError()
 Error retakenError()
 {
     return makeError(ErrorKind::Taken,
-        OperationText::tr("the lock was reacquired or renewed with the same token after you selected it"));
+        OperationText::tr("the lock was renewed or acquired again with the same token after you selected it"));
 }
 
 Error newOwnerError()
@@ -138,6 +139,8 @@ const LockFamily& actingFamily(const FamilyRegistry& registry, FamilyId family)
 
 bool isHeldWith(const LockInspection& seen, const QByteArray& token)
 {
+    if (seen.type == "string" && isRenewedValue(token, seen.token, seen.atMs))
+        return true;
     return (seen.holders.empty() && seen.token == token) || containsBy(seen.holders, token, &LockHolder::token);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/lockoperation.h"
 
+#include "families/model/ownerfield.h"
 #include "operations/model/quorumround.h"
 
 #include <algorithm>
@@ -137,7 +138,7 @@ QList<NodeForecast> forecastNodes(const QList<NodeLook>& nodes, const ForceRelea
             forecast.outcome = ReleaseOutcome::Refused;
         else if (!node.exists)
             forecast.outcome = ReleaseOutcome::AlreadyGone;
-        else if (!target.anyToken && node.token != target.expectedToken && !node.holders.contains(target.expectedToken))
+        else if (!target.anyToken && !target.expects(node.token) && !node.holders.contains(target.expectedToken))
             forecast.outcome = ReleaseOutcome::HolderChanged;
         else if (node.ttlMs >= 0
             && (target.act == LockAct::AddTtl || (target.act == LockAct::Shorten && node.ttlMs <= target.ttlMs)))
@@ -145,6 +146,11 @@ QList<NodeForecast> forecastNodes(const QList<NodeLook>& nodes, const ForceRelea
         forecasts.append(forecast);
     }
     return forecasts;
+}
+
+bool ForceReleaseTarget::expects(const QByteArray& token) const
+{
+    return token == expectedToken || hasFixedParts(token, tokenParts);
 }
 
 } // namespace lockscope

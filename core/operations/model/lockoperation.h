@@ -117,27 +117,80 @@ struct ReleaseReceipt {
     QString noWayBack {}; ///< `wasForeign`: why `restore` cannot undo the release, translated; empty if it can
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs; empty if not known
 };
-/// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
+/// Identifies the detection of writes to one key, which lasts as long as a copy of the ticket exists.
 using WatchTicket = std::shared_ptr<const char>;
+
+/// The keys whose writes each master reports over one connection (client tracking).
+struct TrackingScope {
+    QByteArrayList prefixes; ///< of the keys; none is the beginning of another. Empty: all keys
+    bool precedesScan = false; ///< tracking starts before the scan that selects the locks, and every write counts
+};
+/// The tracking lasts as long as a copy of the ticket exists.
+using TrackingTicket = std::shared_ptr<const TrackingScope>;
+
+/// When a key gets a connection of its own for WATCH, from the least to the most demanding.
+enum class WatchUse : quint8 {
+    Never,
+    UntrackedFew, ///< if client tracking is unavailable, and only a few keys have such a connection
+    Untracked, ///< if client tracking is unavailable
+    Always, ///< so that the server checks for writes atomically with the action
+};
+
+/// The writes to a key since it was first read with a WatchTicket.
+struct KeyWrites {
+    enum class State : quint8 {
+        Unasked,
+        Unavailable, ///< the server permits no detection
+        Lost, ///< the detection was interrupted
+        Known,
+    };
+    State state = State::Unasked;
+    quint32 count = 0; ///< writes in quick succession may count as one
+    SteadyTime lastAt = unknownTime; ///< when the last one was reported; WATCH reports no time
+    bool coversScan = false; ///< `count` begins before the scan that selected the lock
+
+    [[nodiscard]] bool isKnown() const { return state == State::Known; }
+};
 
 struct InspectRequest {
     QByteArray key;
     LockLocation place {};
-    WatchTicket watch {}; ///< if set, the key is watched from before this read, for HoldGuard::watch
+    WatchTicket watch {}; ///< if set, the key is watched from before this read, for LockInspection::writes
     bool findsOtherKeys = true; ///< Deployment::assess(): search the keyspace for LockInspection::together
     QByteArrayList holders {}; ///< tokens whose owner fields are read even if the lock is too large to read in full
+    TrackingTicket tracking {}; ///< with `watch`: covers the key; null: client tracking is not used
+    WatchUse watchUse = WatchUse::Always; ///< with `watch`
 };
 
 class HoldCondition;
 
-/// What tells the selected hold from a later hold with the same token. It is checked right before the action.
+/// What tells the selected hold from a later hold with the same token. guardAfterRead() updates it with each read of
+/// the lock, and once more right before the action.
 struct HoldGuard {
+    /// What follows if the hold is written. Redis does not reveal whether that was a renewal or a new acquisition.
+    enum class OnWrite : quint8 {
+        Refuse,
+        Ask, ///< the action needs a further confirmation
+        Accept, ///< the operator has given that confirmation
+        Ignore, ///< the holder is known to renew, and the guard is only needed for `condition`
+    };
+    OnWrite onWrite = OnWrite::Refuse;
     std::optional<SteadyTime> deadline {}; ///< the hold's deadline, or noDeadline; not compared if empty
+    std::optional<SteadyTime> ownDeadline {}; ///< of a reader or permit, which other holders cannot move
     qint64 storedMs = 0; ///< LockHolder::storedMs; not compared if 0
-    WatchTicket watch {}; ///< the key must not have been written since it was first read with this ticket
+    SteadyTime readAt = unknownTime; ///< of the last read; unknownTime: the guard still describes the selection
+    std::vector<LockHolder> holders {}; ///< all holders of the lock at that time
+    quint32 writes = 0; ///< KeyWrites::count at that time
+    WatchTicket watch {};
     bool needsWatch = false; ///< refuse the action if the key could not be watched
-    bool isBroken = false; ///< an earlier read has already shown that the hold ended
+    bool isWritten = false; ///< the hold was renewed or acquired again, or may have been
+    bool isWatchLost = false; ///< `isWritten` is set only because writes could no longer be detected
+    SteadyTime writtenAt = unknownTime; ///< of the last such write, if the server has reported it
+    bool isBroken = false; ///< the hold was seen to end, or was written under OnWrite::Refuse
     std::shared_ptr<const HoldCondition> condition {}; ///< the filter that the hold must still match; may be null
+
+    [[nodiscard]] bool needsConfirmation() const { return isWritten && !isBroken && onWrite == OnWrite::Ask; }
+    [[nodiscard]] bool permitsAction() const { return !isBroken && !needsConfirmation(); }
 };
 
 /// One lock to be acted on, with the token that the operator saw.
@@ -158,6 +211,10 @@ struct ForceReleaseTarget {
     bool isOneOfSeveral = false; ///< the lock has other holders, so every output names this one
     bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
     QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
+    QByteArrayList tokenParts {}; ///< holdPartsOf() the token: a value with these parts is the same hold
+
+    /// Whether `token` is the expected one, or a renewal of it.
+    [[nodiscard]] bool expects(const QByteArray& token) const;
 };
 struct ForceReleaseRequest {
     QList<ForceReleaseTarget> targets;
@@ -252,6 +309,9 @@ struct LockInspection {
     bool isMarked = false; ///< the operator has marked the key as a lock
     bool restsOnlyOnScript = false; ///< `doubt` is onlyScriptDoubt
     bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
+    bool keepsIdleTime = false; ///< Lockscope's reads do not reset `idleSeconds` on this server
+    QHash<QByteArray, qint64> holderLeasesMs {}; ///< by token: the TTL of LockFamily::holderLeaseKey(); 0: expired
+    KeyWrites writes {}; ///< up to the end of this read, if the request had a WatchTicket
 };
 
 /// How the masters of a quorum stand to the holder that a look found.
@@ -408,10 +468,7 @@ struct ReleaseImpact {
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
     QString masterOfReplica; ///< `host:port` of that server's master; empty if unknown
     bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
-    /// Other locks of the holder's thread with the same expiry time, if a watchdog may be the reason for that. They may
-    /// be parts of one lock or unrelated, so a release does not include them.
-    QByteArrayList ofSameThread {};
-    bool mayHaveMoreKeys = false; ///< the search for `seen.together` and `ofSameThread` was cut short
+    bool mayHaveMoreKeys = false; ///< the search for `seen.together` was cut short
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
     AgeDoubt idleDoubt = AgeDoubt::Unchecked; ///< why `seen.idleSeconds` may exceed the age of the hold
     bool isUsedAsLock = false; ///< a watch or a trace has seen clients use the key as a lock

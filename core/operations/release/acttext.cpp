@@ -142,7 +142,7 @@ QString actCommands(const QList<ForceReleaseTarget>& targets)
 
 QList<ImpactLine> ImpactLines::all() const
 {
-    QList<ImpactLine> lines { together, fencing, afterwards, sharedToken, danger, cluster };
+    QList<ImpactLine> lines { together, fencing, afterwards, sharedToken, unguarded, danger, cluster };
     lines.removeIf([](const ImpactLine& line) { return line.text.isEmpty(); });
     return lines;
 }
@@ -154,6 +154,25 @@ QString sharedTokenText(FamilyId family, const QByteArray& token, const OwnerFie
         return {};
     return ImpactText::tr("Make sure that no other client has acquired the lock. Every holder of this lock writes the "
                           "same token, so the token check cannot distinguish a dead holder from a new one.");
+}
+
+QString unguardedText(const LockInspection& seen)
+{
+    // A later hold would have another expiry time.
+    if (seen.writes.state != KeyWrites::State::Unavailable || seen.ttlMs >= 0)
+        return {};
+    return ImpactText::tr("Lockscope cannot watch this key for writes (CLIENT TRACKING, WATCH), and can check only the "
+                          "token. If the holder acquires the lock again with the same token, that hold is not "
+                          "detected.");
+}
+
+QString multiLockText(const LockInspection& seen)
+{
+    if (!seen.hasToken || !familyOf(seen.family).formsMultiLocks())
+        return {};
+    return ImpactText::tr("If this lock is part of a multi-lock, the other parts stay held. This filter selects all "
+                          "locks of the thread: %1")
+        .arg(QStringLiteral("holder:=") + displayText(seen.token));
 }
 
 ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
@@ -171,6 +190,7 @@ ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
     if (seen.hasToken)
         lines.sharedToken
             = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token, seen.ownerFields), true };
+    lines.unguarded = { ImpactText::tr("Warning"), unguardedText(seen), true };
     if (const QString danger = dangerText(seen.family); !danger.isEmpty() && act != gentlerAct(seen.family))
         lines.danger = { ImpactText::tr("Danger"),
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
@@ -182,12 +202,8 @@ ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
             : ImpactText::tr("These keys have the same token and expiry time, but are not selected: %1.");
         lines.together = { ImpactText::tr("Together"),
             text.arg(listed(releasesCopies ? impact.otherSlots : seen.together)), impact.releasesTogether };
-    } else if (!impact.ofSameThread.isEmpty()) {
-        lines.together = { ImpactText::tr("Together"),
-            ImpactText::tr("The holder's thread also holds these locks, which are not selected: %1. If they are parts "
-                           "of the same multi-lock, select them too, or the waiters stay blocked.")
-                .arg(listed(impact.ofSameThread)),
-            true };
+    } else if (const QString others = multiLockText(seen); !others.isEmpty()) {
+        lines.together = { ImpactText::tr("Together"), others };
     }
     if (impact.mayHaveMoreKeys) {
         const QString note = ImpactText::tr("The search for other keys of this lock was cut short.");

@@ -36,6 +36,7 @@ struct ImpactLines {
     ImpactLine fencing;
     ImpactLine afterwards; ///< how a holder of this library reacts
     ImpactLine sharedToken; ///< the token does not identify one holder
+    ImpactLine unguarded; ///< a later hold with the same token cannot be detected
     ImpactLine danger;
     ImpactLine cluster; ///< related keys in other slots
 
@@ -46,6 +47,10 @@ struct ImpactLines {
 [[nodiscard]] ImpactLines impactLines(const ReleaseImpact& impact, LockAct act = LockAct::Release);
 /// The warning for a token that every holder writes; empty for other tokens.
 [[nodiscard]] QString sharedTokenText(FamilyId family, const QByteArray& token, const OwnerFieldsByToken& owners);
+/// The warning for a hold that needs a guard which the server does not permit; empty for other holds.
+[[nodiscard]] QString unguardedText(const LockInspection& seen);
+/// How to select the other parts, if the lock's library has multi-locks; empty otherwise.
+[[nodiscard]] QString multiLockText(const LockInspection& seen);
 /// `NODE: TOKEN, 4.2 s`, `NODE: nothing`, or why it could not be asked.
 [[nodiscard]] QString nodeLookText(const NodeLook& look);
 /// `NODE: TOKEN, 4.2 s: released`, what an act would come to there.

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
 #include "families/familyregistry.h"
+#include "families/model/ownerfield.h"
 #include "families/publictoken.h"
 #include "operations/execute/announcer.h"
 #include "operations/execute/lockwrites.h"
@@ -16,13 +17,10 @@
 #include "operations/restore/savedttl.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QPointer>
 
 #include <algorithm>
-
-// If every holder writes the same token, a lock is skipped when it has disappeared since the preview, or when its
-// deadline or stored acquisition time has changed. For a string without a TTL, WATCH detects any write. The script
-// verifies the deadline itself, and runs in the transaction of the WATCH.
 
 namespace lockscope {
 
@@ -239,7 +237,8 @@ void ForceReleaseBatch::findHoldingMasters(qsizetype index, LockTarget& quorum)
         const ForceReleaseTarget& target = self->m_request.targets.at(index);
         const QByteArray& token = target.anyToken ? seen->token : target.expectedToken;
         for (const NodeLook& master : seen->nodes) {
-            if (master.exists && (master.token == token || master.holders.contains(token)))
+            if (master.exists
+                && (master.token == token || target.expects(master.token) || master.holders.contains(token)))
                 self->m_holdingMasters[index] += master.node;
         }
     });
@@ -353,6 +352,13 @@ void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
         if (node.outcome == ReleaseOutcome::Released && removedUnsavedValue(result.outcome, result.token, saved))
             result.token = node.token;
     }
+
+    // A renewal between the saving and the release has changed only a time in the value.
+    const auto savedOfHold = std::ranges::find_if(saved.tokens, [&result](const QByteArray& token) {
+        return isRenewedValue(token, result.token, QDateTime::currentMSecsSinceEpoch());
+    });
+    if (result.outcome == ReleaseOutcome::Released && savedOfHold != saved.tokens.end())
+        result.token = *savedOfHold;
 
     if (removedUnsavedValue(result.outcome, result.token, saved))
         result.noWayBack = unsavedValueObstacle();

@@ -1,21 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/holdguards.h"
 
-#include "assessment/holdidentity.h"
 #include "operations/inspect/holderselection.h"
+#include "operations/inspect/writetracker.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
+#include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QPointer>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
-constexpr size_t mostWatchedKeys = 256;
+constexpr qsizetype mostWatchedKeys = 256;
+constexpr qsizetype fewWatchedKeys = 10;
 constexpr Milliseconds watchCleanupInterval { 1000 };
+
+/// Calls `next` when its creator and each step that was added have arrived.
+class GuardSteps {
+public:
+    explicit GuardSteps(UniqueFunction<void()> next)
+        : m_next(std::move(next))
+    {
+    }
+    void add() { ++m_awaited; }
+    void arrive()
+    {
+        if (--m_awaited == 0)
+            m_next();
+    }
+
+private:
+    UniqueFunction<void()> m_next;
+    int m_awaited = 1;
+};
 
 ForceReleaseResult guardResult(const ForceReleaseTarget& target, ReleaseOutcome outcome, std::optional<Error> error)
 {
@@ -27,60 +50,106 @@ ForceReleaseResult guardResult(const ForceReleaseTarget& target, ReleaseOutcome 
     return result;
 }
 
-/// A guard exists because the token is not trusted to identify the hold, whatever it looks like.
-HoldIdentity guardedIdentity(const HoldGuard& guard)
+Error unwatchedKeyError()
 {
-    return { .tokenIds = { 0 }, .scope = TokenScope::Holder, .deadline = guard.deadline, .storedMs = guard.storedMs };
+    return makeError(ErrorKind::Usage,
+        OperationText::tr("the lock may have been reacquired with the same token, and its key could not be "
+                          "watched (WATCH). To release the lock anyway, select it without a filter"));
 }
 
 } // namespace
 
-HoldGuard holdGuardOf(const LockInspection& lock, const QByteArray& token)
-{
-    const auto holder = std::ranges::find(lock.holders, token, &LockHolder::token);
-    const qint64 ttlMs = describeHolder(lock, token).ttlMs;
-    return { .deadline = ttlMs < 0 ? noDeadline : lock.at + Milliseconds(std::min(ttlMs, maximumTtlMs)),
-        .storedMs = holder == lock.holders.end() ? 0 : holder->storedMs };
-}
-
-bool fitsGuard(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
-{
-    if (guard.isBroken || !lock.exists || !mayBeHeldWith(lock, token))
-        return false;
-    const HoldGuard now = holdGuardOf(lock, token);
-    // A TTL of centuries is capped, so that its deadline moves with the clock.
-    const auto isEndless = [&lock](SteadyTime end) { return end > lock.at + Milliseconds(maximumTtlMs / 2); };
-    const bool hasNothingToCompare = guard.storedMs == 0
-        && (!guard.deadline
-            || (isEndless(*guard.deadline) && isEndless(*now.deadline)
-                && (guard.deadline == noDeadline) == (now.deadline == noDeadline)));
-    return hasNothingToCompare || compareHolds(guardedIdentity(guard), guardedIdentity(now)) == Sameness::Same;
-}
-
 struct HoldGuards::Watch {
-    QList<QPointer<Connection>> links; ///< one for each master
-    QByteArray key;
-    qsizetype awaited = 0; ///< replies to WATCH, and later to EXEC
-    UniqueFunction<void()> opened;
-    Writes writes = Writes::None;
-    bool isAsked = false; ///< EXEC ends a WATCH, so its reply also serves the key's other holders
-    std::vector<UniqueFunction<void(Writes)>> askers;
+    using State = KeyWrites::State;
+    struct Tracked {
+        std::weak_ptr<WriteTracker> tracker;
+        quint32 earlierWrites = 0; ///< before the first read, which do not count
+    };
 
-    void note(Writes more)
+    QByteArray key;
+    qsizetype masterCount = 1;
+    std::vector<Tracked> tracked {}; ///< one for each reachable master
+    bool precedesScan = false;
+    QList<QPointer<Connection>> links {}; ///< with a WATCH; one for each reachable master
+    KeyWrites watched {}; ///< as far as WATCH has shown them
+    bool isSpent = false; ///< an action has taken over the connection
+
+    [[nodiscard]] KeyWrites trackedWrites() const;
+    [[nodiscard]] KeyWrites writes() const;
+    void askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps);
+    void closeLinks()
     {
-        if (writes != Writes::Some && more != Writes::None)
-            writes = more;
-        if (--awaited > 0)
-            return;
-        if (UniqueFunction<void()> next = std::move(opened))
-            next();
-        for (UniqueFunction<void(Writes)>& asker : std::exchange(askers, {}))
-            asker(writes);
+        for (const QPointer<Connection>& link : std::exchange(links, {})) {
+            if (link)
+                link->deleteLater();
+        }
     }
 };
 
-HoldGuards::HoldGuards(LockRouter& router, const EvidenceSource& evidence, Milliseconds timeout)
+KeyWrites HoldGuards::Watch::trackedWrites() const
+{
+    std::vector<KeyWrites> byMaster;
+    for (const Tracked& one : tracked) {
+        const std::shared_ptr<WriteTracker> tracker = one.tracker.lock();
+        KeyWrites writes = tracker ? tracker->writesOf(key) : KeyWrites { State::Lost };
+        if (!writes.isKnown())
+            return { writes.state };
+        writes.count -= one.earlierWrites;
+        writes.coversScan = writes.coversScan && precedesScan;
+        byMaster.push_back(writes);
+    }
+    if (byMaster.empty())
+        return {};
+
+    // A hold is written on a quorum of the masters. Failed attempts of other clients write to the remaining ones.
+    const qsizetype unreachable = masterCount - std::ssize(byMaster);
+    const qsizetype needed = std::max<qsizetype>(masterCount / 2 + 1 - unreachable, 1);
+    std::ranges::sort(byMaster, std::greater(), &KeyWrites::count);
+    KeyWrites writes = byMaster[size_t(needed - 1)];
+    writes.lastAt = writes.count > 0 ? writes.lastAt : unknownTime;
+    return writes;
+}
+
+KeyWrites HoldGuards::Watch::writes() const
+{
+    KeyWrites all = trackedWrites();
+    if (!all.isKnown())
+        return watched.state > all.state ? watched : all;
+
+    all.count = std::max(all.count, watched.count);
+    return all;
+}
+
+void HoldGuards::Watch::askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps)
+{
+    if (isSpent || !watched.isKnown())
+        return;
+
+    const auto ignore = [](const Result<ReplyView>& /*reply*/) {};
+    for (const QPointer<Connection>& link : std::as_const(links)) {
+        // A reconnection has dropped the WATCH.
+        if (!link || link->traffic().reconnects > 0) {
+            watched.state = State::Lost;
+            return;
+        }
+        steps->add();
+        link->send({ "MULTI" }, ignore);
+        link->send({ "EXEC" }, [self, steps](const Result<ReplyView>& reply) {
+            if (!reply)
+                self->watched.state = reply.error().serverCode.isEmpty() ? State::Lost : State::Unavailable;
+            else if (!reply->isArray())
+                ++self->watched.count;
+            steps->arrive();
+        });
+        // The server reads this together with EXEC, so the key stays watched.
+        link->send({ "WATCH", key }, ignore);
+    }
+}
+
+HoldGuards::HoldGuards(
+    LockRouter& router, std::shared_ptr<const CommandGate> gate, const EvidenceSource& evidence, Milliseconds timeout)
     : m_router(router)
+    , m_gate(std::move(gate))
     , m_evidence(evidence)
     , m_timeout(timeout)
 {
@@ -90,81 +159,170 @@ HoldGuards::HoldGuards(LockRouter& router, const EvidenceSource& evidence, Milli
 HoldGuards::~HoldGuards()
 {
     // Pending handlers run now, while the members still exist.
+    std::exchange(m_trackers, {}).clear();
     qDeleteAll(findChildren<LinkWaiter*>(Qt::FindDirectChildrenOnly));
     qDeleteAll(findChildren<Connection*>(Qt::FindDirectChildrenOnly));
 }
 
-void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> next)
+std::shared_ptr<WriteTracker> HoldGuards::trackerOf(const TrackingTicket& ticket, const ConnectionSpec& master)
 {
-    if (!request.watch || m_watches.contains(request.watch) || m_watches.size() >= mostWatchedKeys) {
-        next();
-        return;
-    }
-    const auto watch = std::make_shared<Watch>();
-    watch->key = request.key;
-    watch->opened = std::move(next);
-    watch->awaited = 1;
-    m_watches.emplace(request.watch, watch);
-    m_cleanup.start(watchCleanupInterval);
-    using Masters = QList<Connection*>;
+    std::shared_ptr<WriteTracker>& tracker = m_trackers[ticket][master.endpoint().text()];
+    if (!tracker)
+        tracker = std::make_shared<WriteTracker>(master, m_gate, m_timeout, ticket->prefixes);
+    return tracker;
+}
+
+/// The handler gets no masters if they cannot be reached.
+void HoldGuards::withMasters(const InspectRequest& request, UniqueFunction<void(const Masters&)> handler)
+{
     const LockRouter::Act<Masters> arrive
         = [](LockTarget& target, LockRouter::Handler<Masters> answered) { answered(target.masters()); };
     m_router.perform<Masters>(m_router.routeTo(request.key, request.place), arrive,
-        [this, watch, key = request.key](const Result<Masters>& masters) {
-            if (masters)
-                open(watch, *masters, key);
-            watch->note(watch->links.isEmpty() ? Writes::Unknown : Writes::None);
+        [handler = std::move(handler)](
+            const Result<Masters>& masters) mutable { handler(masters.value_or(Masters())); });
+}
+
+void HoldGuards::track(const TrackingTicket& ticket, UniqueFunction<void()> next)
+{
+    withMasters({}, [this, ticket, next = std::move(next)](const Masters& reached) mutable {
+        const auto steps = std::make_shared<GuardSteps>(std::move(next));
+        for (qsizetype i = 0; !reached.isEmpty() && i < m_router.map().masters.size(); ++i) {
+            steps->add();
+            trackerOf(ticket, m_router.map().masters.at(i).spec)->whenSettled([steps] { steps->arrive(); });
+        }
+        steps->arrive();
+    });
+}
+
+void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> next)
+{
+    if (!request.watch)
+        return next();
+
+    std::shared_ptr<Watch>& known = m_watches[request.watch];
+    if (!known)
+        known = std::make_shared<Watch>(Watch { .key = request.key });
+    if (!m_cleanup.isActive())
+        m_cleanup.start(watchCleanupInterval);
+
+    const std::shared_ptr<Watch> watch = known;
+    startTracking(watch, request, [this, watch, request, next = std::move(next)]() mutable {
+        if (needsOwnConnection(*watch, request.watchUse))
+            startWatching(watch, request, std::move(next));
+        else
+            next();
+    });
+}
+
+void HoldGuards::startTracking(
+    const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next)
+{
+    if (!request.tracking || !watch->tracked.empty())
+        return next();
+
+    withMasters(
+        request, [this, watch, ticket = request.tracking, next = std::move(next)](const Masters& masters) mutable {
+            const auto steps = std::make_shared<GuardSteps>(std::move(next));
+            watch->masterCount = masters.size();
+            watch->precedesScan = ticket->precedesScan;
+            for (const Connection* master : masters) {
+                if (!master->isReady())
+                    continue;
+
+                // A master that has taken over since the scan has reported nothing about that time.
+                const bool isNew = !m_trackers[ticket].contains(master->spec().endpoint().text());
+                watch->precedesScan = watch->precedesScan && !isNew;
+                const std::shared_ptr<WriteTracker> tracker = trackerOf(ticket, master->spec());
+                tracker->keep(watch->key);
+                watch->tracked.push_back({ tracker, ticket->precedesScan ? 0 : tracker->writesOf(watch->key).count });
+
+                steps->add();
+                tracker->whenSettled([steps] { steps->arrive(); });
+            }
+            steps->arrive();
         });
 }
 
-void HoldGuards::open(const std::shared_ptr<Watch>& watch, const QList<Connection*>& masters, const QByteArray& key)
+bool HoldGuards::needsOwnConnection(const Watch& watch, WatchUse use) const
 {
-    for (const Connection* master : masters) {
-        if (!master->isReady())
-            continue;
-        Connection* link = master->makeAnother(this);
-        watch->links.append(link);
-        ++watch->awaited;
-        const auto start = [watch, link, key](const Status& ready) {
-            if (!ready) {
-                watch->note(Writes::Unknown);
-                return;
-            }
-            link->send({ "WATCH", key },
-                [watch](const Result<ReplyView>& reply) { watch->note(reply ? Writes::None : Writes::Unknown); });
-        };
-        new LinkWaiter(*link, m_timeout, LinkWaiter::Until::FirstFailure, start, this);
-        link->open();
-    }
+    // The gate counts WATCH as a write. A later read with the same ticket starts it once writes are enabled.
+    const bool isWatched = watch.watched.state != KeyWrites::State::Unasked && !watch.isSpent;
+    if (use == WatchUse::Never || isWatched || m_gate->isReadOnly())
+        return false;
+
+    // A WATCH that starts after tracking was lost would hide the gap.
+    const KeyWrites::State tracked = watch.trackedWrites().state;
+    return tracked != KeyWrites::State::Lost && (use == WatchUse::Always || tracked != KeyWrites::State::Known);
 }
 
-void HoldGuards::askForWrites(const WatchTicket& ticket, UniqueFunction<void(Writes)> handler)
+void HoldGuards::startWatching(
+    const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next)
 {
-    const auto found = m_watches.find(ticket);
-    if (found == m_watches.end() || found->second->opened) {
-        handler(Writes::Unknown);
-        return;
-    }
-    const std::shared_ptr<Watch> watch = found->second;
-    watch->askers.push_back(std::move(handler));
-    ++watch->awaited;
-    if (!std::exchange(watch->isAsked, true) && watch->writes == Writes::None) {
-        for (const QPointer<Connection>& link : std::as_const(watch->links)) {
-            ++watch->awaited;
-            // A reconnection has dropped the WATCH.
-            if (!link || link->traffic().reconnects > 0) {
-                watch->note(Writes::Unknown);
+    using State = KeyWrites::State;
+    const bool isCounted = !watch->links.isEmpty();
+    if (!isCounted && m_watchedKeys >= (request.watchUse == WatchUse::UntrackedFew ? fewWatchedKeys : mostWatchedKeys))
+        return next();
+
+    m_watchedKeys += isCounted ? 0 : 1;
+    watch->closeLinks();
+    watch->isSpent = false;
+    withMasters(request, [this, watch, next = std::move(next)](const Masters& masters) mutable {
+        const auto steps = std::make_shared<GuardSteps>(std::move(next));
+        const auto conclude = [watch, steps](bool isWatching) {
+            watch->watched.state = isWatching ? watch->watched.state : State::Unavailable;
+            steps->arrive();
+        };
+
+        watch->watched.state = State::Known;
+        for (const Connection* master : masters) {
+            if (!master->isReady())
                 continue;
-            }
-            link->send({ "MULTI" }, [](const Result<ReplyView>& /*reply*/) {});
-            link->send({ "EXEC" }, [watch](const Result<ReplyView>& reply) {
-                watch->note(!reply ? Writes::Unknown : reply->isArray() ? Writes::None : Writes::Some);
-            });
-            // The server reads this together with EXEC, so the key stays watched until the action.
-            link->send({ "WATCH", watch->key }, [](const Result<ReplyView>& /*reply*/) {});
+            Connection* link = master->makeAnother(this);
+            watch->links.append(link);
+            steps->add();
+            const auto start = [link, conclude, key = watch->key](const Status& ready) {
+                if (!ready)
+                    return conclude(false);
+                link->send({ "WATCH", key }, [conclude](const Result<ReplyView>& reply) { conclude(bool(reply)); });
+            };
+            new LinkWaiter(*link, m_timeout, LinkWaiter::Until::FirstFailure, start, this);
+            link->open();
+        }
+        m_watchedKeys -= watch->links.isEmpty() ? 1 : 0;
+        conclude(!watch->links.isEmpty());
+    });
+}
+
+void HoldGuards::countWrites(const WatchTicket& ticket, UniqueFunction<void(const KeyWrites&)> handler)
+{
+    const auto found = ticket ? m_watches.find(ticket) : m_watches.end();
+    if (found == m_watches.end())
+        return handler({});
+
+    const std::shared_ptr<Watch> watch = found->second;
+    const auto steps = std::make_shared<GuardSteps>(
+        [ticket, watch, handler = std::move(handler)]() mutable { handler(watch->writes()); });
+    for (const Watch::Tracked& one : watch->tracked) {
+        if (const std::shared_ptr<WriteTracker> tracker = one.tracker.lock()) {
+            steps->add();
+            tracker->catchUp([steps] { steps->arrive(); });
         }
     }
-    watch->note(Writes::None);
+    watch->askLinks(watch, steps);
+    steps->arrive();
+}
+
+void HoldGuards::inspect(const InspectRequest& request, LockRouter::Handler<LockInspection> handler)
+{
+    m_router.inspect(request, [this, request, handler = std::move(handler)](Result<LockInspection> seen) mutable {
+        if (!seen)
+            return handler(std::move(seen));
+        countWrites(
+            request.watch, [seen = std::move(*seen), handler = std::move(handler)](const KeyWrites& writes) mutable {
+                seen.writes = writes;
+                handler(std::move(seen));
+            });
+    });
 }
 
 std::optional<ForceReleaseResult> HoldGuards::resultOfLook(
@@ -179,74 +337,84 @@ std::optional<ForceReleaseResult> HoldGuards::resultOfLook(
         changed.token = seen->token;
         return changed;
     }
-    const HoldCondition* condition = target.guard->condition.get();
+
+    const HoldGuard guard
+        = target.anyToken ? *target.guard : guardAfterRead(*target.guard, *seen, target.expectedToken);
+    if (!guard.permitsAction())
+        return guardResult(target, ReleaseOutcome::HolderChanged, guardError(guard, seen->at));
+    if (guard.watch && guard.needsWatch && !seen->writes.isKnown())
+        return guardResult(target, ReleaseOutcome::Refused, unwatchedKeyError());
+    if (!guard.condition)
+        return {};
+
     ReleaseImpact impact;
     impact.seen = *seen;
-    if (condition && m_evidence)
+    if (m_evidence)
         m_evidence(impact);
-    if (!target.anyToken
-        && (!fitsGuard(*target.guard, *seen, target.expectedToken)
-            || (condition && !condition->isContinuedBy(impact.known))))
+    const bool acceptsRenewals = guard.onWrite == HoldGuard::OnWrite::Accept && !guard.condition->needsContinuity();
+    if (!target.anyToken && !acceptsRenewals && !guard.condition->isContinuedBy(impact.known))
         return guardResult(target, ReleaseOutcome::HolderChanged, retakenError());
-    if (condition && !condition->isMetBy(*seen, target.expectedToken, impact.known))
+    if (!guard.condition->isMetBy(*seen, target.expectedToken, impact.known))
         return guardResult(target, ReleaseOutcome::Refused, unmetConditionError());
     return {};
 }
 
+ActContinuity HoldGuards::continuityOf(const ForceReleaseTarget& target, const LockInspection& seen)
+{
+    const HoldGuard& guard = *target.guard;
+    const bool comparesWrites = guard.onWrite == HoldGuard::OnWrite::Refuse || guard.onWrite == HoldGuard::OnWrite::Ask;
+    // The release of one holder writes the key that it shares with the others, and can change its TTL.
+    if (!comparesWrites || target.anyToken || target.isOneOfSeveral || seen.holders.size() > 1)
+        return {};
+
+    ActContinuity continuity;
+    if (guard.storedMs == 0)
+        continuity.keyDeadline = seen.keyDeadline;
+    if (const auto found = guard.watch ? m_watches.find(guard.watch) : m_watches.end(); found != m_watches.end()) {
+        Watch& watch = *found->second;
+        if (watch.watched.isKnown() && watch.links.size() == 1 && !std::exchange(watch.isSpent, true))
+            continuity.watcher = watch.links.first();
+    }
+    return continuity;
+}
+
 void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
 {
-    if (!target.guard) {
-        handler(ActContinuity());
-        return;
-    }
-    auto looked = [this, target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
-        if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen)) {
+    if (!target.guard)
+        return handler(ActContinuity());
+
+    const InspectRequest request {
+        .key = target.key, .place = target.place, .watch = target.guard->watch, .holders = { target.expectedToken }
+    };
+    inspect(request, [this, target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
+        if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen))
             handler(tl::unexpected(std::move(*result)));
-            return;
-        }
-        ActContinuity continuity;
-        // The release of one holder can change the TTL of the key that it shares with the others.
-        if (target.guard->deadline && !target.isOneOfSeveral)
-            continuity.keyDeadline = seen->keyDeadline;
-        if (target.guard->watch)
-            checkWrites(target, continuity, std::move(handler));
         else
-            handler(continuity);
-    };
-    m_router.inspect({ target.key, target.place }, std::move(looked));
+            handler(continuityOf(target, *seen));
+    });
 }
 
-void HoldGuards::checkWrites(const ForceReleaseTarget& target, ActContinuity continuity, Handler handler)
-{
-    auto answered = [this, target, continuity, handler = std::move(handler)](Writes writes) mutable {
-        if (writes == Writes::Some) {
-            handler(tl::unexpected(guardResult(target, ReleaseOutcome::HolderChanged, retakenError())));
-        } else if (writes == Writes::Unknown && target.guard->needsWatch) {
-            handler(tl::unexpected(guardResult(target, ReleaseOutcome::Refused,
-                makeError(ErrorKind::Usage,
-                    OperationText::tr("the lock may have been reacquired with the same token, and its key could not be "
-                                      "watched (WATCH). To release the lock anyway, select it without a filter")))));
-        } else {
-            const auto watch = m_watches.find(target.guard->watch);
-            if (writes == Writes::None && !target.isOneOfSeveral && watch->second->links.size() == 1)
-                continuity.watcher = watch->second->links.first();
-            handler(continuity);
-        }
-    };
-    askForWrites(target.guard->watch, std::move(answered));
-}
-
+/// A pending read holds a copy of its tickets.
 void HoldGuards::closeUnused()
 {
-    std::erase_if(m_watches, [](const auto& entry) {
+    std::erase_if(m_watches, [this](const auto& entry) {
         const auto& [ticket, watch] = entry;
-        if (!ticket.expired() || watch->awaited > 0)
+        if (!ticket.expired())
             return false;
-        for (const QPointer<Connection>& link : std::as_const(watch->links))
-            delete link;
+        m_watchedKeys -= watch->links.isEmpty() ? 0 : 1;
+        watch->closeLinks();
         return true;
     });
-    if (m_watches.empty())
+
+    // A handler that is still waiting for a tracker may use this map.
+    std::vector<Trackers> unused;
+    for (auto entry = m_trackers.begin(); entry != m_trackers.end();) {
+        if (entry->first.expired())
+            unused.push_back(std::move(m_trackers.extract(entry++).mapped()));
+        else
+            ++entry;
+    }
+    if (m_watches.empty() && m_trackers.empty())
         m_cleanup.stop();
 }
 

@@ -9,14 +9,11 @@
 
 namespace lockscope {
 
-/// Whether `lock` can still show the hold of `token` that `guard` describes. If the guard has neither a stored time
-/// nor a deadline to compare, only HoldGuard::watch or HoldGuard::condition can reveal a new hold.
-[[nodiscard]] bool fitsGuard(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token);
-/// The guard that describes the hold of `token` as `lock` shows it.
-[[nodiscard]] HoldGuard holdGuardOf(const LockInspection& lock, const QByteArray& token);
+class WriteTracker;
 
-/// Checks the HoldGuard of a target. Without a TTL, only WATCH reveals that a lock was acquired again with the same
-/// token. EXEC reports on all watched keys at once, so each key needs a connection of its own. Engine thread.
+/// Detects writes to the keys of selected holds, and checks the HoldGuard of a target. Client tracking covers any
+/// number of keys with one connection to each master. WATCH lets the server check atomically with the action, but EXEC
+/// reports on all watched keys at once, so each key needs a connection of its own. Engine thread.
 class HoldGuards final : public QObject {
 public:
     /// If the hold is unchanged, what the action has to verify. Otherwise, the final result of the target.
@@ -25,30 +22,44 @@ public:
     using EvidenceSource = std::function<void(ReleaseImpact&)>;
 
     /// `router` and `evidence` outlive this object; `evidence` may be empty. `timeout` applies to opening a connection.
-    HoldGuards(LockRouter& router, const EvidenceSource& evidence, Milliseconds timeout);
+    HoldGuards(LockRouter& router, std::shared_ptr<const CommandGate> gate, const EvidenceSource& evidence,
+        Milliseconds timeout);
     ~HoldGuards() override;
 
-    /// Starts watching the key, unless the request has no ticket or its ticket is known. Calls `next` exactly once,
-    /// also after a failure, and possibly before returning.
+    // Each of these calls its handler exactly once, also after a failure, and possibly before returning.
+
+    /// Starts client tracking on all masters.
+    void track(const TrackingTicket& ticket, UniqueFunction<void()> next);
+    /// Starts the detection that the request asks for, unless it has no ticket or that detection is running.
     void watch(const InspectRequest& request, UniqueFunction<void()> next);
-    /// Calls `handler` exactly once, possibly before returning.
+    /// Reports the writes up to now. `ticket` may be null.
+    void countWrites(const WatchTicket& ticket, UniqueFunction<void(const KeyWrites&)> handler);
+    /// Reads the lock, and then sets LockInspection::writes.
+    void inspect(const InspectRequest& request, LockRouter::Handler<LockInspection> handler);
     void check(const ForceReleaseTarget& target, Handler handler);
 
 private:
-    enum class Writes : quint8 { None, Some, Unknown };
     struct Watch;
+    using Masters = QList<Connection*>;
+    using Trackers = std::map<QString, std::shared_ptr<WriteTracker>>; // by the master's address
 
-    void open(const std::shared_ptr<Watch>& watch, const QList<Connection*>& masters, const QByteArray& key);
-    void askForWrites(const WatchTicket& ticket, UniqueFunction<void(Writes)> handler);
+    [[nodiscard]] std::shared_ptr<WriteTracker> trackerOf(const TrackingTicket& ticket, const ConnectionSpec& master);
+    void withMasters(const InspectRequest& request, UniqueFunction<void(const Masters&)> handler);
+    void startTracking(const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next);
+    [[nodiscard]] bool needsOwnConnection(const Watch& watch, WatchUse use) const;
+    void startWatching(const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next);
     [[nodiscard]] std::optional<ForceReleaseResult> resultOfLook(
         const ForceReleaseTarget& target, const Result<LockInspection>& seen) const;
-    void checkWrites(const ForceReleaseTarget& target, ActContinuity continuity, Handler handler);
+    [[nodiscard]] ActContinuity continuityOf(const ForceReleaseTarget& target, const LockInspection& seen);
     void closeUnused();
 
     LockRouter& m_router;
+    const std::shared_ptr<const CommandGate> m_gate;
     const EvidenceSource& m_evidence;
     const Milliseconds m_timeout;
+    std::map<std::weak_ptr<const TrackingScope>, Trackers, std::owner_less<>> m_trackers;
     std::map<std::weak_ptr<const char>, std::shared_ptr<Watch>, std::owner_less<>> m_watches;
+    qsizetype m_watchedKeys = 0; // with connections of their own
     QTimer m_cleanup;
 };
 

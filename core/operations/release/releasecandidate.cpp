@@ -26,12 +26,33 @@ ForceReleaseResult summedUp(const QList<ForceReleaseResult>& results)
 
 } // namespace
 
-bool SharedTokenCheck::isShared(const QByteArray& token, KeyType type, FamilyId family) const
+const SharedTokenCheck::Answer& SharedTokenCheck::answerFor(
+    const QByteArray& token, KeyType type, FamilyId family) const
 {
     const bool isKnown = m_latest && m_latest->type == type && m_latest->family == family && m_latest->token == token;
-    if (!isKnown)
-        m_latest = Answer { token, type, family, tokenScopeOf(token, type, family) == TokenScope::Shared };
-    return m_latest->isShared;
+    if (!isKnown) {
+        const TokenScope scope = tokenScopeOf(token, type, family);
+        m_latest = Answer { token, type, family, scope == TokenScope::Shared, !identifiesHold(scope) };
+    }
+    return *m_latest;
+}
+
+bool SharedTokenCheck::isShared(const QByteArray& token, KeyType type, FamilyId family) const
+{
+    return answerFor(token, type, family).isShared;
+}
+
+bool SharedTokenCheck::canRepeat(const QByteArray& token, KeyType type, FamilyId family) const
+{
+    return answerFor(token, type, family).canRepeat;
+}
+
+bool ReleaseCandidate::canRepeat(const QByteArray& token) const
+{
+    const auto isRandom = [](const OwnerField& field) { return hasRandomWord(field.value); };
+    if (!tokenParts.isEmpty() || std::ranges::any_of(ownerFields.value(token), isRandom))
+        return false;
+    return tokenCheck.canRepeat(token, seen.type, family());
 }
 
 bool ReleaseCandidate::isStale(SteadyTime now) const

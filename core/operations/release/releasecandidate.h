@@ -13,11 +13,14 @@
 
 namespace lockscope {
 
-/// Tells whether every holder writes the same token, and keeps the answer for the latest token. A dialog asks this of
-/// thousands of locks at each refresh. One thread.
+/// Classifies a token, and keeps the answer for the latest one. A dialog asks this of thousands of locks at each
+/// refresh. One thread.
 class SharedTokenCheck {
 public:
+    /// Whether every holder writes this token.
     [[nodiscard]] bool isShared(const QByteArray& token, KeyType type, FamilyId family) const;
+    /// Whether the next hold may have this token too.
+    [[nodiscard]] bool canRepeat(const QByteArray& token, KeyType type, FamilyId family) const;
 
 private:
     struct Answer {
@@ -25,7 +28,10 @@ private:
         KeyType type;
         FamilyId family;
         bool isShared;
+        bool canRepeat;
     };
+    [[nodiscard]] const Answer& answerFor(const QByteArray& token, KeyType type, FamilyId family) const;
+
     mutable std::optional<Answer> m_latest;
 };
 
@@ -56,10 +62,13 @@ struct ReleaseCandidate {
     std::shared_ptr<const HoldCondition> condition {}; ///< the filter that selected it; null if the token suffices
     bool isUnmatched = false; ///< the newest read does not meet `condition`
     std::optional<SteadyTime> expectedDeadline {}; ///< as the operator specified it, or noDeadline
-    QHash<QByteArray, HoldGuard> guards {}; ///< by token, as each selected hold was first read
+    QHash<QByteArray, HoldGuard> guards {}; ///< by token, for each selected hold
+    QByteArrayList tokenParts {}; ///< holdPartsOf() the selected token, as a read has found it
     OwnerFieldsByToken ownerFields {}; ///< as each selected hold was first read
     bool isPicked = false; ///< the operator set `chosen` after seeing the holders
     WatchTicket watch {};
+    WatchUse watchUse = WatchUse::Never; ///< that the reads with `watch` have asked for
+    int watchedReads = 0; ///< with `watch`
     std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
     QList<ForceReleaseResult> holderResults; ///< one for each target
     SharedTokenCheck tokenCheck {};
@@ -75,6 +84,8 @@ struct ReleaseCandidate {
     [[nodiscard]] FamilyId family() const { return found.family != FamilyId::None ? found.family : seen.family; }
     /// Whether the selected token cannot tell one holder from another.
     [[nodiscard]] bool hasSharedToken() const { return tokenCheck.isShared(seen.token, seen.type, family()); }
+    /// Whether the next hold may look like the hold of `token`, so that comparing the token does not protect it.
+    [[nodiscard]] bool canRepeat(const QByteArray& token) const;
     /// Whether the newest read shows another owner in the fields of this selected hold.
     [[nodiscard]] bool hasNewOwner(const QByteArray& token) const;
     /// Stores the results of the lock's targets, at least one, and their summary.

@@ -13,8 +13,8 @@
 #include "operations/model/actanswer.h"
 #include "operations/model/restorable.h"
 #include "operations/release/acttext.h"
+#include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
-#include "operations/release/holdguards.h"
 #include "operations/release/predictedrefusal.h"
 
 #include <QCoreApplication>
@@ -79,7 +79,8 @@ QString tooManyKeysText(qsizetype keys, qsizetype limit)
 std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
 {
     const QByteArray& token = candidate.seen.token;
-    const bool isRetaken = candidate.guards.value(token).isBroken && isHeldWith(candidate.found, token);
+    const HoldGuard guard = candidate.guards.value(token);
+    const bool isRetaken = guard.isBroken && isHeldWith(candidate.found, token);
     // A typed expiry time may have been computed on another machine.
     if (isRetaken && candidate.expectedDeadline.value_or(noDeadline) != noDeadline && candidate.found.ttlMs >= 0)
         return makeError(ErrorKind::Taken,
@@ -88,7 +89,7 @@ std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
                 "same token, or this computer's clock differs from that of the computer that printed the "
                 "command. Run diagnose here to get a current command"));
     if (isRetaken)
-        return retakenError();
+        return guardError(guard, candidate.found.at);
     return candidate.hasNewOwner(token) && isHeldWith(candidate.found, token) ? std::optional(newOwnerError())
                                                                               : std::nullopt;
 }
@@ -108,6 +109,7 @@ QList<ForceReleaseTarget> otherKeyTargets(
     target.anyToken = false;
     target.guard.reset();
     target.ownerFields.clear();
+    target.tokenParts.clear();
     for (const QByteArray& key : keys) {
         target.key = key;
         targets.append(target);
@@ -133,8 +135,11 @@ void predictOutcome(ForceReleaseResult& result, const LockInspection& found, con
         for (const NodeForecast& node : forecastNodes(found.nodes, target))
             result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
         sumUpAct(result);
+    } else if (target.guard && !target.guard->permitsAction() && mayBeHeldWith(found, target.expectedToken)) {
+        result.outcome = ReleaseOutcome::HolderChanged;
+        result.error = guardError(*target.guard, found.at);
     } else if (target.isOneOfSeveral && !target.anyToken
-        && (!mayBeHeldWith(found, target.expectedToken) || (target.guard && target.guard->isBroken)
+        && (!mayBeHeldWith(found, target.expectedToken)
             || !haveSameOwner(target.ownerFields, found.ownerFields.value(target.expectedToken)))) {
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (isUnneeded(describeHolder(found, target.expectedToken), act)) {
@@ -211,7 +216,29 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
         return false;
 
     const bool hasEnded = candidate.guards.value(candidate.seen.token).isBroken;
-    return candidate.condition || candidate.expectedDeadline || hasEnded || candidate.hasSharedToken();
+    return candidate.condition || candidate.expectedDeadline || hasEnded || candidate.hasSharedToken()
+        || mayRepeatInPreview(candidate);
+}
+
+bool ReleasePlanner::mayRepeatInPreview(const ReleaseCandidate& candidate) const
+{
+    const auto canRepeat = [&candidate](const QByteArray& token) { return candidate.canRepeat(token); };
+    return m_isPreviewed && candidate.seen.hasToken && std::ranges::any_of(meantTokens(candidate), canRepeat);
+}
+
+std::optional<Error> ReleasePlanner::unconfirmedWrite(const ReleaseCandidate& candidate) const
+{
+    if (candidate.result || std::ranges::none_of(candidate.guards, &HoldGuard::needsConfirmation))
+        return {};
+    if (!isGuarded(candidate) || !forecastIfConfirmed(candidate).isSent())
+        return {};
+
+    for (const QByteArrayList tokens = meantTokens(candidate); const QByteArray& token : tokens) {
+        const HoldGuard guard = candidate.guards.value(token);
+        if (guard.needsConfirmation() && !candidate.hasNewOwner(token))
+            return guardError(guard, candidate.found.at);
+    }
+    return {};
 }
 
 const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candidate) const
@@ -265,6 +292,17 @@ QString ReleasePlanner::obstacle(const QList<ReleaseCandidate>& candidates, Lock
 }
 
 ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) const
+{
+    const std::optional<Error> write = unconfirmedWrite(candidate);
+    const auto isReleasable = [&candidate](const QByteArray& token) {
+        return candidate.guards.value(token).permitsAction() && mayBeHeldWith(candidate.found, token);
+    };
+    if (write && std::ranges::none_of(meantTokens(candidate), isReleasable))
+        return { ReleaseOutcome::HolderChanged, write };
+    return forecastIfConfirmed(candidate);
+}
+
+ReleaseForecast ReleasePlanner::forecastIfConfirmed(const ReleaseCandidate& candidate) const
 {
     using Look = ReleaseCandidate::Look;
     if (candidate.look == Look::Failed)
@@ -367,6 +405,7 @@ QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& cand
     for (qsizetype i = 0; i < tokens.size(); ++i) {
         targets[i].expectedToken = tokens.at(i);
         targets[i].ownerFields = owners.value(tokens.at(i));
+        targets[i].tokenParts = candidate.tokenParts;
         if (isGuarded(candidate)) {
             targets[i].guard = candidate.guards.value(tokens.at(i));
             targets[i].guard->watch = candidate.watch;

@@ -61,6 +61,9 @@ public:
     [[nodiscard]] const ReleaseAct& act() const { return m_act; }
     void setAim(ReleaseAim aim) { m_aim = aim; }
     [[nodiscard]] ReleaseAim aim() const { return m_aim; }
+    /// Whether an operator sees a preview and then confirms it, which is the default.
+    void setPreviewed(bool isPreviewed) { m_isPreviewed = isPreviewed; }
+    [[nodiscard]] bool isPreviewed() const { return m_isPreviewed; }
     void setTakenOver(const TakenOverLocks& taken) { m_taken = taken; }
     /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
     void includeOtherKeys(qsizetype limit) { m_keyLimit = limit; }
@@ -75,6 +78,10 @@ public:
     [[nodiscard]] QByteArrayList meantTokens(const ReleaseCandidate& candidate) const;
     /// Whether the token alone cannot identify the selected hold.
     [[nodiscard]] bool isGuarded(const ReleaseCandidate& candidate) const;
+    /// Whether a selected holder could begin another hold with the same token while the preview is shown.
+    [[nodiscard]] bool mayRepeatInPreview(const ReleaseCandidate& candidate) const;
+    /// Why the lock or one of its selected holders needs a further confirmation; no value if none does.
+    [[nodiscard]] std::optional<Error> unconfirmedWrite(const ReleaseCandidate& candidate) const;
     /// The keys that are released together with the candidate's own.
     [[nodiscard]] QByteArrayList otherKeysOf(const ReleaseCandidate& candidate) const;
     /// Why `act` is possible for none of the candidates, translated; empty if it is possible for one.
@@ -88,12 +95,14 @@ public:
     [[nodiscard]] QList<ForceReleaseResult> expectedOutcomes(const ReleaseCandidate& candidate) const;
 
 private:
+    [[nodiscard]] ReleaseForecast forecastIfConfirmed(const ReleaseCandidate& candidate) const;
     [[nodiscard]] const ReleaseImpact* serverFacts(const ReleaseCandidate& candidate) const;
     [[nodiscard]] std::optional<Error> obstacleFor(const ReleaseCandidate& candidate, LockAct act) const;
     [[nodiscard]] ForceReleaseTarget commonTarget(const ReleaseCandidate& candidate) const;
 
     ReleaseAct m_act;
     ReleaseAim m_aim = ReleaseAim::Shown;
+    bool m_isPreviewed = true;
     qsizetype m_keyLimit = 0; // 0: other keys with the same token are never included
     TakenOverLocks m_taken;
     QHash<int, ReleaseImpact> m_serverFacts; // by family; for locks whose own impact was not read

@@ -5,13 +5,16 @@
 #include "base/lookup.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
 #include "operations/inspect/inspectionrecord.h"
+#include "operations/inspect/writetracker.h"
 #include "operations/model/actanswer.h"
 #include "operations/release/acttext.h"
+#include "operations/release/firstguard.h"
+#include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
-#include "operations/release/holdguards.h"
 
 #include <algorithm>
 
@@ -25,46 +28,49 @@ bool isSameValue(const LockInspection& one, const LockInspection& other)
     return one.type == other.type && one.valueBytes == other.valueBytes && one.freePermits == other.freePermits;
 }
 
-bool needsContinuity(const ReleaseCandidate& candidate)
-{
-    return candidate.condition && candidate.condition->needsContinuity();
-}
-
-/// Describes the hold as it was selected, so that a change before the first read counts too.
-HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& token)
-{
-    constexpr auto idleResolution = std::chrono::seconds(2);
-    const LockRecord& seen = candidate.seen;
-    const LockInspection& found = candidate.found;
-    if (candidate.expectedDeadline)
-        return { .deadline = candidate.expectedDeadline };
-    HoldGuard guard = holdGuardOf(found, token);
-    const std::vector<LockHolder> holders = listedHolders(seen);
-    if (const auto holder = std::ranges::find(holders, token, &LockHolder::token);
-        holder != holders.end() && holder->storedMs > 0)
-        return { .storedMs = holder->storedMs };
-    // If the lock was selected because its renewals had stopped, the next renewal disproves that.
-    const bool hasStopped = candidate.condition && seen.extras->rhythm && seen.extras->rhythm->overdue > 0;
-    if (guard.storedMs > 0 || (seen.renewals > 0 && !hasStopped))
-        guard.deadline.reset(); // renewals move it
-    else if (holders.size() < 2 && found.holders.size() < 2 && found.nodes.isEmpty())
-        guard.deadline = seen.deadline;
-    if (needsContinuity(candidate) && !seen.hasDeadline()) {
-        guard.needsWatch = !hasOwnToken(seen);
-        // Nothing of ours has accessed the key since a single listing read it.
-        guard.isBroken = seen.isReadOnce && found.idleSeconds >= 0
-            && std::chrono::seconds(found.idleSeconds) + idleResolution < found.at - seen.verifiedAt;
-    }
-    return guard;
-}
-
 /// A holder that writes the same token for each hold may return with it, and only this guard tells the holds apart.
 void guardEndedHold(ReleaseCandidate& candidate)
 {
     const LockRecord& seen = candidate.seen;
     const bool isSoleHolder = seen.hasToken && !candidate.isNamed && listedHolders(seen).size() < 2;
-    if (isSoleHolder && !identifiesHold(tokenScopeOf(seen.token, seen.type, candidate.family())))
-        candidate.guards[seen.token].isBroken = true;
+    const bool canReturn
+        = !candidate.tokenParts.isEmpty() || !identifiesHold(tokenScopeOf(seen.token, seen.type, candidate.family()));
+    if (isSoleHolder && canReturn) {
+        HoldGuard& guard = candidate.guards[seen.token];
+        guard.isWritten = guard.isWritten && guard.isBroken;
+        guard.isBroken = true;
+    }
+}
+
+/// The deadline in a value is recognized only until it passes, so the first read that finds one defines the parts.
+void keepTokenParts(ReleaseCandidate& candidate)
+{
+    const LockInspection& found = candidate.found;
+    if (candidate.tokenParts.isEmpty() && found.type == "string" && isHeldWith(found, candidate.seen.token))
+        candidate.tokenParts = holdPartsOf(found.token, found.atMs);
+}
+
+/// Whether a key without a TTL has to be watched even if no preview is shown.
+bool needsWatchWithoutTtl(const ReleaseCandidate& candidate)
+{
+    const LockRecord& lock = candidate.seen;
+    const bool isStrict = candidate.condition || candidate.expectedDeadline || candidate.hasSharedToken();
+    if (!isStrict || lock.hasDeadline() || (hasOwnToken(lock) && !needsContinuity(candidate)))
+        return false;
+
+    // Other holders and application data also write to a structure, so a write to it is weaker evidence.
+    const bool storesTimes
+        = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
+    return lock.type == KeyType::String || (needsContinuity(candidate) && !storesTimes);
+}
+
+/// The newest read, for the preview of this holder. Whether its key can be watched matters only if it has a guard.
+LockInspection shownHolderOf(const ReleaseCandidate& candidate, const QByteArray& token)
+{
+    LockInspection shown = describeHolder(candidate.found, token);
+    if (!candidate.guards.contains(token))
+        shown.writes = {};
+    return shown;
 }
 
 /// The first read of a selected holder defines the hold. Later reads are compared with it.
@@ -75,6 +81,17 @@ void keepFirstOwners(ReleaseCandidate& candidate, const QByteArrayList& tokens)
         if (fields != candidate.found.ownerFields.cend() && !candidate.ownerFields.contains(token))
             candidate.ownerFields.insert(token, *fields);
     }
+}
+
+/// Carries what the last check before an action has found over to another attempt.
+void noteOutcome(HoldGuard& guard, const ForceReleaseResult& result)
+{
+    const bool hasChanged = result.outcome == ReleaseOutcome::HolderChanged;
+    if (!hasChanged && result.outcome != ReleaseOutcome::AlreadyGone)
+        return;
+
+    guard.isWritten = hasChanged && result.error && result.token == result.target.expectedToken;
+    guard.isBroken = guard.isBroken || !guard.isWritten || guard.onWrite != HoldGuard::OnWrite::Ask;
 }
 
 } // namespace
@@ -115,27 +132,103 @@ bool ReleaseReview::needsRead(qsizetype index) const
     return m_planner.isGuarded(at(index)) || family.hasOwnerFields() || family.isPlainCollection();
 }
 
+/// No value if the writes to the key do not matter.
+std::optional<WatchUse> ReleaseReview::neededWatch(const ReleaseCandidate& candidate) const
+{
+    const bool isAlone = count() == 1;
+    const WatchUse fallback = isAlone ? WatchUse::Untracked : WatchUse::UntrackedFew;
+    if (candidate.result)
+        return {};
+    // Only the first read shows whether the token can repeat, and the preview gives the age from that read.
+    if (candidate.isNamed)
+        return m_planner.isPreviewed() ? std::optional(fallback) : std::nullopt;
+    if (!m_planner.isGuarded(candidate))
+        return {};
+
+    if (needsWatchWithoutTtl(candidate))
+        return isAlone ? WatchUse::Always : WatchUse::Untracked;
+    const bool mayRepeat = m_planner.mayRepeatInPreview(candidate);
+    if (mayRepeat && !candidate.seen.hasDeadline())
+        return isAlone ? WatchUse::Always : fallback;
+    return mayRepeat || needsContinuity(candidate) ? std::optional(WatchUse::Never) : std::nullopt;
+}
+
 bool ReleaseReview::lacksWatch(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
-    const LockRecord& lock = candidate.seen;
-    if (candidate.watch || candidate.result || !m_planner.isGuarded(candidate) || lock.hasDeadline())
-        return false;
-    if (hasOwnToken(lock) && !needsContinuity(candidate))
-        return false;
-    // Other holders and application data also write to a structure, so a write to it is weaker evidence.
-    const bool storesTimes
-        = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
-    return lock.type == KeyType::String || (needsContinuity(candidate) && !storesTimes);
+    const std::optional<WatchUse> needed = neededWatch(candidate);
+    return needed && (!candidate.watch || candidate.watchUse < *needed);
 }
 
 InspectRequest ReleaseReview::nextRequest(qsizetype index)
 {
     ReleaseCandidate& candidate = m_candidates[index];
-    if (lacksWatch(index))
+    const std::optional<WatchUse> needed = neededWatch(candidate);
+    if (needed && !candidate.watch)
         candidate.watch = std::make_shared<const char>();
-    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_planner.includesOtherKeys(),
-        candidate.seen.hasToken ? m_planner.meantTokens(candidate) : QByteArrayList() };
+    candidate.watchUse = std::max(candidate.watchUse, needed.value_or(WatchUse::Never));
+
+    // Without a preview, WATCH alone serves a single lock.
+    const bool needsTracking = needed && (m_planner.isPreviewed() || needed != WatchUse::Always);
+    if (needsTracking && !m_tracking) {
+        QByteArrayList keys;
+        for (const ReleaseCandidate& one : std::as_const(m_candidates))
+            keys.append(one.seen.key);
+        m_tracking = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(std::move(keys)) });
+    }
+
+    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.result ? nullptr : candidate.watch,
+        m_planner.includesOtherKeys(), candidate.seen.hasToken ? m_planner.meantTokens(candidate) : QByteArrayList(),
+        m_tracking, candidate.watchUse };
+}
+
+bool ReleaseReview::needsFollowing(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const bool canReturn = m_planner.mayRepeatInPreview(candidate) || !candidate.tokenParts.isEmpty();
+    return canReturn && (forecast(index).isSent() || unconfirmedWriteAt(index));
+}
+
+QList<qsizetype> ReleaseReview::unconfirmedWrites() const
+{
+    QList<qsizetype> indexes;
+    for (qsizetype i = 0; i < count(); ++i) {
+        if (unconfirmedWriteAt(i))
+            indexes.append(i);
+    }
+    return indexes;
+}
+
+void ReleaseReview::answerWrites(const QList<qsizetype>& indexes, bool isConfirmed)
+{
+    for (const qsizetype index : indexes) {
+        ReleaseCandidate& candidate = m_candidates[index];
+        for (HoldGuard& guard : candidate.guards) {
+            if (!guard.needsConfirmation())
+                continue;
+            guard.onWrite = isConfirmed ? HoldGuard::OnWrite::Accept : HoldGuard::OnWrite::Refuse;
+            guard.isBroken = !isConfirmed;
+        }
+        if (!isConfirmed && candidate.look == ReleaseCandidate::Look::Same)
+            judgeLook(candidate, candidate.found);
+    }
+}
+
+void ReleaseReview::withdrawWriteConfirmations()
+{
+    for (ReleaseCandidate& candidate : m_candidates) {
+        for (HoldGuard& guard : candidate.guards) {
+            if (guard.onWrite == HoldGuard::OnWrite::Accept)
+                guard.onWrite = HoldGuard::OnWrite::Ask;
+        }
+    }
+}
+
+ReleaseReview ReleaseReview::withWritesConfirmed() const
+{
+    ReleaseReview confirmed = *this;
+    confirmed.answerWrites(unconfirmedWrites(), true);
+    return confirmed;
 }
 
 /// Once a read has shown that a hold ended, the same token belongs to another hold.
@@ -148,10 +241,10 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
 
     for (const QByteArray& token : m_planner.meantTokens(candidate)) {
         if (!candidate.guards.contains(token))
-            candidate.guards.insert(token, firstGuardOf(candidate, token));
+            candidate.guards.insert(token, firstGuardOf(candidate, token, m_planner.isPreviewed()));
     }
     for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
-        guard->isBroken = !fitsGuard(*guard, candidate.found, guard.key());
+        *guard = guardAfterRead(*guard, candidate.found, guard.key());
 }
 
 void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index]); }
@@ -190,6 +283,7 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     }
     const LockInspection before = std::exchange(candidate.found, *inspection);
     LockInspection& found = candidate.found;
+    candidate.watchedReads += found.writes.state == KeyWrites::State::Unasked ? 0 : 1;
     // Only the first look searches for the other keys of the lock; they are those of this token.
     if (found.together.isEmpty() && found.hasToken && before.hasToken && found.token == before.token)
         found.together = before.together;
@@ -212,8 +306,9 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
     const QByteArrayList meant = candidate.chosen || aim() == ReleaseAim::AllShown
         ? m_planner.meantTokens(candidate)
         : QByteArrayList { candidate.seen.token };
-    updateGuards(candidate);
+    keepTokenParts(candidate);
     keepFirstOwners(candidate, meant);
+    updateGuards(candidate);
     const auto held = std::ranges::find_if(meant, [&](const QByteArray& token) {
         return mayBeHeldWith(found, token) && !candidate.hasNewOwner(token)
             && !(m_planner.isGuarded(candidate) && candidate.guards.value(token).isBroken);
@@ -228,7 +323,7 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
     // What was known beside the lock was known of its holder.
     const QByteArray holder = held != meant.end() ? *held : found.token;
     if (candidate.impact && (isSame || found.hasToken) && mayBeHeldWith(candidate.impact->seen, holder))
-        candidate.impact->seen = describeHolder(found, holder);
+        candidate.impact->seen = shownHolderOf(candidate, holder);
     else
         candidate.impact.reset();
 }
@@ -239,7 +334,7 @@ void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
     if (!candidate.impact)
         return;
     const QByteArrayList meant = m_planner.meantTokens(candidate);
-    candidate.impact->seen = describeHolder(candidate.found, meant.value(0, candidate.found.token));
+    candidate.impact->seen = shownHolderOf(candidate, meant.value(0, candidate.found.token));
     candidate.impact->releasesTogether = !m_planner.otherKeysOf(candidate).isEmpty();
     if (!candidate.impact->clientList.isEmpty())
         candidate.impact->evidence = evidenceForHolders(*candidate.impact, meant);
@@ -296,9 +391,12 @@ void ReleaseReview::adopt(qsizetype index)
     candidate.isUnmatched = false;
     candidate.expectedDeadline.reset();
     candidate.guards.clear();
+    candidate.tokenParts.clear();
     candidate.ownerFields = candidate.found.ownerFields;
     candidate.isPicked = false;
     candidate.watch.reset();
+    candidate.watchUse = WatchUse::Never;
+    candidate.watchedReads = 0;
     // Of several new holders, none is a target until the operator selects it.
     const bool needsChoice = candidate.found.holders.size() > 1 || candidate.found.isMarkedCollection;
     candidate.chosen = needsChoice ? std::optional(QByteArrayList()) : std::nullopt;
@@ -330,10 +428,12 @@ void ReleaseReview::expect(qsizetype index, const QByteArray& token)
     if (!candidate.found.exists)
         return;
     candidate.guards.clear();
+    candidate.tokenParts.clear();
     candidate.seen.token = token;
     candidate.seen.hasToken = true;
     candidate.isTokenGiven = true;
     const std::optional<ReleaseImpact> impact = candidate.impact;
+    candidate.watchedReads = 0; // the writes count from the first read, whichever holder is meant
     setLook(index, LockInspection(candidate.found));
     candidate.impact = impact;
     focusImpact(candidate);
@@ -351,13 +451,14 @@ void ReleaseReview::setAct(const ReleaseAct& act)
 QStringList ReleaseReview::warningsAt(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
-    if (candidate.family() != FamilyId::None && !candidate.hasSharedToken())
-        return {};
+    QStringList warnings;
+    if (candidate.seen.hasToken && (candidate.family() == FamilyId::None || candidate.hasSharedToken()))
+        warnings += sharedTokenText(candidate.family(), candidate.seen.token, candidate.found.ownerFields);
+    if (!candidate.guards.isEmpty())
+        warnings += unguardedText(candidate.found);
+    warnings.removeAll(QString());
 
-    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token, candidate.found.ownerFields);
-    return shared.isEmpty() || !candidate.seen.hasToken || !m_planner.forecast(candidate).isSent()
-        ? QStringList()
-        : QStringList { shared };
+    return warnings.isEmpty() || m_planner.forecast(candidate).isSent() ? warnings : QStringList();
 }
 
 QStringList ReleaseReview::cautions(ReleaseCaution caution) const
@@ -503,6 +604,7 @@ QList<ForceReleaseTarget> ReleaseReview::handBackTargets() const
         target.act = LockAct::HandBack;
         target.guard.reset(); // it describes the former hold
         target.ownerFields.clear();
+        target.tokenParts.clear();
         target.expectedToken = result.target.newToken;
         target.newToken = result.token;
         target.ttlMs = result.oldTtlMs;
@@ -521,10 +623,9 @@ void ReleaseReview::beginAnew()
 {
     for (ReleaseCandidate& candidate : m_candidates) {
         for (const ForceReleaseResult& result : std::as_const(candidate.holderResults)) {
-            if (result.target.guard && result.outcome == ReleaseOutcome::HolderChanged)
-                candidate.guards[result.target.expectedToken].isBroken = true;
+            if (result.target.guard)
+                noteOutcome(candidate.guards[result.target.expectedToken], result);
         }
-        candidate.watch.reset(); // a WATCH can be checked only once
         candidate.result.reset();
         candidate.holderResults.clear();
         candidate.impact.reset();

@@ -33,6 +33,12 @@ public:
     /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
     void includeOtherKeys(qsizetype limit) { m_planner.includeOtherKeys(limit); }
 
+    /// False if nobody sees a preview before the action, so that no time passes in which a holder could begin another
+    /// hold. Call it before the first read.
+    void setPreviewed(bool isPreviewed) { m_planner.setPreviewed(isPreviewed); }
+    /// Uses the client tracking that was started before the scan. Call it before the first read.
+    void useTracking(TrackingTicket ticket) { m_tracking = std::move(ticket); }
+
     /// Groups the locks by holder. From then on, risky locks are unchecked until the operator checks them.
     void groupByHolder() { m_holders = BatchHolders(m_candidates); }
     [[nodiscard]] const BatchHolders& holders() const { return m_holders; } ///< empty before groupByHolder()
@@ -47,6 +53,22 @@ public:
     [[nodiscard]] bool lacksWatch(qsizetype index) const;
     /// The request for the next read of the lock.
     [[nodiscard]] InspectRequest nextRequest(qsizetype index);
+    /// Whether further reads can show that the selected hold has ended or was written, although the token is the same.
+    [[nodiscard]] bool needsFollowing(qsizetype index) const;
+    /// What happened to a hold that was written since its preview, and now needs a further confirmation.
+    [[nodiscard]] std::optional<Error> unconfirmedWriteAt(qsizetype index) const
+    {
+        return m_planner.unconfirmedWrite(at(index));
+    }
+    /// The locks for which that has a value.
+    [[nodiscard]] QList<qsizetype> unconfirmedWrites() const;
+    /// Gives or declines the further confirmation for these locks. It lasts through all later writes, until a hold is
+    /// seen to end. A declined hold is skipped.
+    void answerWrites(const QList<qsizetype>& indexes, bool isConfirmed);
+    /// Takes back every further confirmation.
+    void withdrawWriteConfirmations();
+    /// This review as if all further confirmations were given, for the preview and the first confirmation.
+    [[nodiscard]] ReleaseReview withWritesConfirmed() const;
     /// What the operator must be told about a lock that would be sent. Needs no confirmation of its own.
     [[nodiscard]] QStringList warningsAt(qsizetype index) const;
 
@@ -151,9 +173,11 @@ private:
     void judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const;
     void focusImpact(ReleaseCandidate& candidate);
     void updateGuards(ReleaseCandidate& candidate) const;
+    [[nodiscard]] std::optional<WatchUse> neededWatch(const ReleaseCandidate& candidate) const;
 
     QList<ReleaseCandidate> m_candidates;
     ReleasePlanner m_planner;
+    TrackingTicket m_tracking; // null until a lock needs it
     BatchHolders m_holders;
     std::optional<ResourceCounters> m_counters;
     std::array<bool, releaseCautions.size()> m_accepted {};

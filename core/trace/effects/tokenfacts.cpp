@@ -3,6 +3,7 @@
 
 #include "assessment/holdidentity.h"
 #include "assessment/ledger/processlabels.h"
+#include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
@@ -49,7 +50,7 @@ void readTokenProcess(TokenFacts& facts, std::string_view token, TokenShape shap
 
 } // namespace
 
-TokenFacts TokenFacts::of(std::string_view token, KeyType type)
+TokenFacts TokenFacts::of(std::string_view token, KeyType type, qint64 timeUs)
 {
     constexpr size_t uuidSize = 36;
     TokenFacts facts { traceTokenId(traceBytes(token)) };
@@ -67,6 +68,12 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type)
     const TokenScope scope = tokenScopeOf(traceBytes(token), type);
     facts.isDistinct = scope != TokenScope::Shared;
     facts.isUnique = identifiesHold(scope);
+
+    const bool mayBeRewritten = type == KeyType::String && timeUs > 0 && shape != TokenShape::Hex;
+    if (const QByteArrayList parts
+        = mayBeRewritten ? holdPartsOf(traceBytes(token).toByteArray(), timeUs / traceMillisecond) : QByteArrayList();
+        !parts.isEmpty())
+        facts.holdId = traceTokenId(parts.join('0'));
     return facts;
 }
 

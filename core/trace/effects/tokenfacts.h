@@ -20,12 +20,14 @@ struct TokenFacts {
     /// platform, the UUIDs of one process can differ in this, and those of all processes on a host can agree.
     quint64 process = 0;
     qint64 createdUs = 0; ///< by the client's clock, for a version 1 UUID; else 0
+    quint64 holdId = 0; ///< equal for the values that one hold writes when it renews (holdPartsOf()); else 0
 
     /// Whether it has nothing that tells the threads of a client apart.
     [[nodiscard]] bool isAnonymous() const { return !isUnique && owner == 0; }
     /// The same, or it is only a time, which a thread replaces with each attempt.
     [[nodiscard]] bool linksNoAttempts() const { return owner == 0 && (!isUnique || !isGenerated); }
-    [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type);
+    /// `timeUs` is when the token was written or read, since the epoch. Without it, `holdId` stays 0.
+    [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type, qint64 timeUs = 0);
 };
 
 /// Remembers the process that a token of this connection names: a Redisson client, or a host and a process ID. A

@@ -46,8 +46,15 @@ TokenFacts tokenFactsOfEffect(const LockEffect& effect)
     if (effect.hasNoToken)
         token.id = traceTokenId(traceBytes(effect.token));
     else if (!effect.token.empty() || acquires)
-        token = TokenFacts::of(effect.token, effect.type);
+        token = TokenFacts::of(effect.token, effect.type, effect.timeUs);
     return token;
+}
+
+/// A holder that renews by rewriting a time in its value keeps its hold, which goes by the new value from then on.
+void followRenewedValue(std::span<TracedHold> holds, const TokenFacts& written)
+{
+    if (holds.size() == 1 && written.holdId != 0 && holds.front().token.holdId == written.holdId)
+        holds.front().token.id = written.id;
 }
 
 } // namespace
@@ -392,6 +399,7 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
 {
     if (releaseFlag(effect))
         return false;
+    followRenewedValue(openHolds(), token);
     const bool isString = effect.type == KeyType::String;
     setHasPermits(effect.type == KeyType::SortedSet);
     const bool mayRenew = token.isDistinct || effect.checkedOwner || !isString;
@@ -731,6 +739,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 {
     if (releaseFlag(effect))
         return false;
+    followRenewedValue(openHolds(), token);
     const PeerRef& peer = effect.peer();
     if (holds().size() == 1 && counts().releases > 0)
         m_mistakes.judgeCheckedWrite(effect, openHolds().front(), waits().polls().foundFreeUs(peer));
@@ -739,7 +748,8 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
         && (hold->peers.contains(peer) || !waits().wasJustRefused(peer, effect.timeUs));
     if (hold && (token.isDistinct || mayBeHolder)) {
         // Some holders renew by writing their value again, but so does an application that refreshes its data.
-        const bool namesHolder = (token.isDistinct && fitsLock(effect, token)) || m_offered.id == token.id;
+        const bool namesHolder = (token.isDistinct && fitsLock(effect, token)) || m_offered.id == token.id
+            || (token.holdId != 0 && !hold->isPlainWrite);
         if (!namesHolder && (hold->isPlainWrite || !fitsLock(effect, token))) {
             if (effect.ttlRule != LockEffect::TtlRule::Never)
                 hold->expiresUs = effect.expiresUs;
@@ -866,6 +876,8 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
         return false;
     settlePresumedRefusals(state.holders.empty() && holds().empty());
     advance(readUs);
+    if (state.holders.size() == 1)
+        followRenewedValue(openHolds(), state.holders.front().token);
     const auto isListed = [&](const TracedHold& hold) {
         return std::ranges::any_of(state.holders, [&](const KeyState::Holder& holder) {
             return holder.token.id == hold.token.id

@@ -631,7 +631,7 @@ KeyState NodeTrace::stateIn(TracedKey& key, const TraceReading& reading, qint64 
     KeySample sample = reading.sample;
     sample.serverMs = readUs / traceMillisecond;
     const auto add = [&](const QByteArray& token, qint64 ttlMs) {
-        const TokenFacts facts = TokenFacts::of(traceView(token), sample.type);
+        const TokenFacts facts = TokenFacts::of(traceView(token), sample.type, readUs);
         state.holders.push_back({ facts, std::min(ttlMs < 0 ? sample.ttlMs : ttlMs, maximumTtlMs) });
         key.token = token;
     };

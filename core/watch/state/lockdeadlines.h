@@ -67,6 +67,8 @@ public:
     [[nodiscard]] std::optional<QByteArray> takeDue(WatchedPlace place, SteadyTime now);
     /// A read of this lock has failed: it is due again at `when`, but not before its deadline.
     void postpone(const LockStore::Slot& slot, SteadyTime when);
+    /// Counts and reports a renewal, after which the lock has the deadline `fresh`.
+    void prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
 
 private:
     struct Unexplained {
@@ -76,7 +78,6 @@ private:
     };
 
     void compare(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
-    void prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
 
     const Clock& m_clock;
     const std::shared_ptr<LockStore> m_store;

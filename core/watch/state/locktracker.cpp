@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "base/heap.h"
 #include "families/model/jobname.h"
+#include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
 #include "families/model/valuekind.h"
 #include "families/publictoken.h"
@@ -60,6 +61,23 @@ bool isSameHashHolder(const LockRecord& record, const KeySample& sample)
 {
     return record.type == KeyType::Hash && sample.type == KeyType::Hash && record.hasToken
         && sample.elements.size() == 1 && sample.elements.front().name == record.token;
+}
+
+/// A string whose holder has rewritten a time in its value, and which was not announced to be gone in between.
+bool isRenewalOfValue(const LockRecord& record, const LockLook& look)
+{
+    const KeySample& sample = look.reading.sample;
+    const bool areStrings = record.type == KeyType::String && sample.type == KeyType::String;
+    return areStrings && record.hasToken && look.hints.finalVerb == KeyVerb::Ignored
+        && isRenewedValue(record.token, sample.value, sample.serverMs);
+}
+
+/// Without a TTL there is nothing to renew, so a write that leaves the token unchanged may be a new hold.
+bool mayBeAcquiredAgain(const LockRecord& known, const LockLook& look)
+{
+    // An acquisition can consist of several writes, but not if the key had been idle before.
+    const bool mayBePartOfAcquisition = look.reading.receivedAt - known.firstSeen <= 1s && known.idleSeconds() <= 1;
+    return look.hints.byEvent && !known.hasDeadline() && look.deadline.at == noDeadline && !mayBePartOfAcquisition;
 }
 
 /// Some libraries release a lock by writing a flag or an empty string, but none writes a document or a text.
@@ -536,15 +554,14 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     const bool wasExamined = look.match.id != FamilyId::None;
     const QByteArrayList handedOver = wasExamined ? noteOwners(slot, look) : QByteArrayList();
     const HolderChange change = wasExamined ? holderChangeOf(slot.record(), look.lock, handedOver) : HolderChange::None;
+    if (change == HolderChange::Replaced && isRenewalOfValue(slot.record(), look))
+        return renewValue(slot, look);
     if (change == HolderChange::Replaced)
         return replaceHolders(slot, look, handedOver);
     if (wasExamined)
         setOtherHolders(slot, look, handedOver);
     if (change == HolderChange::None) {
-        // Without a TTL there is nothing to renew, so a write that leaves the token unchanged may be a new hold.
-        if (const LockRecord& known = slot.record(); look.hints.byEvent && !known.hasDeadline()
-            && look.deadline.at == noDeadline && known.ageDoubt != AgeDoubt::Rewritten
-            && reading.receivedAt - known.firstSeen > 1s) {
+        if (slot.record().ageDoubt != AgeDoubt::Rewritten && mayBeAcquiredAgain(slot.record(), look)) {
             m_store.edit(slot).ageDoubt = AgeDoubt::Rewritten;
             m_store.touch(slot);
         }
@@ -565,6 +582,18 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     }
     m_watched.events->noteMissed(2 * quint64(m_endings.confirmHolder(slot.record(), look.hints, m_clock)));
     noteVerified(slot, reading.receivedAt);
+}
+
+void LockTracker::renewValue(LockStore::Slot& slot, const LockLook& look)
+{
+    const SteadyTime now = look.reading.receivedAt;
+    setOtherHolders(slot, look, {});
+    LockRecord& record = m_store.edit(slot);
+    record.lease = std::max<Milliseconds>(record.lease, leaseOf(look.reading, look.deadline.at));
+    m_deadlines.prolong(slot, look.deadline, look.hints, now);
+
+    m_watched.events->noteMissed(2 * quint64(m_endings.confirmHolder(slot.record(), look.hints, m_clock)));
+    noteVerified(slot, now);
 }
 
 QByteArrayList LockTracker::noteOwners(const LockStore::Slot& slot, const LockLook& look)

@@ -180,6 +180,7 @@ private:
     /// Returns the tokens that are still present, but have another owner now.
     QByteArrayList noteOwners(const LockStore::Slot& slot, const LockLook& look);
     void replaceHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    void renewValue(LockStore::Slot& slot, const LockLook& look);
     void changeHolder(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
     void reportHandovers(

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "base/async/singleshot.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/model/elements.h"
 
 #include <algorithm>
 
@@ -45,7 +46,7 @@ LockVerifier::LockVerifier(
     , m_follow(options.follow)
     , m_isEager(options.probesEagerly)
     , m_batchesReads(options.batchesChanges)
-    , m_explicitMatch(!options.matches.isEmpty())
+    , m_explicitMatch(options.hasExplicitMatch())
     , m_wantsAllFamilies(options.families.isEmpty())
     , m_backlogLimit(size_t(options.backlogLimit))
     , m_budget(clock, LoadBudget::limitsAt(options.pace, options.verifyRate))
@@ -70,7 +71,9 @@ LockVerifier::LockVerifier(
     m_queue.setNameTest([this](QByteArrayView key) { return m_tracker.registry().isDeclaredName(key); });
     m_queue.setTellingKey([this](const KeySample& sample) {
         const QByteArray telling = m_tracker.registry().tellingKey(sample);
-        const bool matters = telling.isEmpty() || sample.type == KeyType::List || m_explicitMatch;
+        // Counters are too common to ask about each.
+        const bool isNumber = !telling.isEmpty() && sample.type == KeyType::String && isWholeNumber(sample.value);
+        const bool matters = !isNumber || m_explicitMatch;
         return matters || hasLockLikeName(sample.key) ? telling : QByteArray();
     });
     m_deadlineTimer.setTimerType(Qt::PreciseTimer);

@@ -384,7 +384,8 @@ void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
 /// Must precede every other read of the key, which would reset the idle time.
 void VerifyQueue::sendIdleRead(quint32 index, qint32 KeyReading::*result)
 {
-    const Entry& entry = m_entries[index];
+    Entry& entry = m_entries[index];
+    entry.idleAskedAt = m_clock.now();
     if (entry.asking)
         sendAsking(m_connection);
     m_connection.send({ "OBJECT", "IDLETIME", entry.reading.sample.key },
@@ -461,13 +462,24 @@ void VerifyQueue::sendStructureRead(quint32 index, KeyType type, qint64 bytes)
     Entry& entry = m_entries[index];
     entry.reading.sentAt = m_clock.now();
     m_budget.charge(1);
-    readStructure(
-        m_connection, entry.reading.sample.key, type,
-        [this, index, ticket = entry.ticket, type](StructureReading structure) {
-            if (awaited(index, ticket))
-                receiveStructure(index, type, std::move(structure));
-        },
-        entry.asking, bytes);
+
+    // If the key was first tried as a string, its idle time is two round trips older than its holder will be.
+    const bool hasEarlierIdleTime = entry.reading.idleSeconds > 0;
+    const qint64 earlierTtlMs = entry.reading.sample.ttlMs;
+    const SteadyTime askedAt = entry.idleAskedAt;
+    if (hasEarlierIdleTime && earlierTtlMs < 0 && m_keepsIdleTimes)
+        sendIdleRead(index, &KeyReading::idleSeconds);
+
+    auto read = [=, this, ticket = entry.ticket](StructureReading structure) {
+        Entry* const asked = awaited(index, ticket);
+        if (!asked)
+            return;
+        const auto elapsed = std::chrono::ceil<Milliseconds>(m_clock.now() - askedAt);
+        if (hasEarlierIdleTime && !isSameLease(earlierTtlMs, structure.keyTtlMs, elapsed))
+            asked->reading.idleSeconds = 0;
+        receiveStructure(index, type, std::move(structure));
+    };
+    readStructure(m_connection, entry.reading.sample.key, type, std::move(read), entry.asking, bytes);
 }
 
 VerifyQueue::Entry* VerifyQueue::awaited(quint32 index, quint32 ticket)
@@ -647,6 +659,8 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
     if (entry.again) {
         // The answer may show the later change already.
         hints.merge(entry.later);
+        if (entry.later.byEvent)
+            reading.idleSeconds = std::min(reading.idleSeconds, 0);
         hints.isOvertaken = entry.later.finalVerb != KeyVerb::Ignored;
         hints.finalVerb = outcome == KeyReading::Outcome::Missing ? hints.finalVerb : entry.hints.finalVerb;
         entry.hints = std::exchange(entry.later, {});

@@ -48,6 +48,8 @@ public:
     /// Only keys that the operator named may have long tokens; of others so much is read that a token can be told from
     /// text.
     void setExplicitMatch(bool explicitMatch) { m_explicitMatch = explicitMatch; }
+    /// Whether CLIENT NO-TOUCH is on, so that an idle time can be read again.
+    void setKeepsIdleTimes(bool keeps) { m_keepsIdleTimes = keeps; }
     /// The type to ask for first. Other: ask for the type and the size. Without a lookup, every key is tried as a
     /// string.
     using TypeLookup = UniqueFunction<KeyType(QByteArrayView, const ChangeHints&)>;
@@ -109,6 +111,7 @@ Q_SIGNALS:
 private:
     struct Entry {
         KeyReading reading; ///< so far
+        SteadyTime idleAskedAt {}; ///< when `reading.idleSeconds` was last asked for
         ChangeHints hints; ///< up to the moment the read was sent
         ChangeHints later; ///< what came in since
         quint32 ticket = 0; ///< changes with every use: tells old queue places and late answers apart
@@ -195,6 +198,7 @@ private:
     size_t m_passBacklog = 0;
     quint64 m_merged = 0;
     bool m_explicitMatch = false;
+    bool m_keepsIdleTimes = false;
     bool m_memoryRefused = false; ///< MEMORY USAGE, on this link
     bool m_idleRefused = false; ///< OBJECT IDLETIME, on this connection
     bool m_passShrunk = false;

@@ -13,6 +13,7 @@ private Q_SLOTS:
     void everyEndingCountsButOnlyAReleaseTeaches();
     void aDeadlineInTheTokenEndsAHoldWithoutTtl();
     void aHoldThatAWorkerWillReleaseIsNotSilent();
+    void aRewrittenDeadlineEndsNoHold();
 };
 
 void TracedEndingsTest::everyEndingCountsButOnlyAReleaseTeaches_data()
@@ -93,6 +94,28 @@ void TracedEndingsTest::aHoldThatAWorkerWillReleaseIsNotSilent()
             capture.command(TracedCapture::client(99), { "DEL", key });
     }
     QVERIFY(!capture.report().hasWarnings());
+}
+
+void TracedEndingsTest::aRewrittenDeadlineEndsNoHold()
+{
+    const QByteArray key = "lock:deployment";
+    const QByteArray holder = TracedCapture::client(1);
+    TracedCapture capture;
+    const auto value = [&capture] {
+        return QByteArray(QByteArray::number(capture.nowMs() / 1000 + 11) + ".25:7b1f0c52-3e9a-4d68-a1c4-52e07d9b3f16");
+    };
+    capture.free(key);
+    capture.command(holder, { "SETNX", key, value() });
+    for (int i = 0; i < 5; ++i) {
+        capture.wait(5000);
+        capture.command(holder, { "GET", key });
+        capture.command(holder, { "SET", key, value() });
+    }
+
+    const TracedLock lock = capture.lock(key);
+    QCOMPARE(lock.acquisitions, 1);
+    QCOMPARE(lock.renewals, 5);
+    QCOMPARE(lock.tokenIds, QList { traceTokenId(value()) });
 }
 
 QTEST_GUILESS_MAIN(TracedEndingsTest)

@@ -54,6 +54,8 @@ private Q_SLOTS:
     void aDelayedTtlCheckIsWorthRepeating();
     void slowDriftIsNoRenewal();
     void renewalIsSeenWithoutEvents();
+    void aRewrittenTimeContinuesAHold_data();
+    void aRewrittenTimeContinuesAHold();
     void smallRenewalNeedsAnEvent();
     void aClockThatWasSetBackRenewsNothing();
     void whatWaitsForTheClockGivesWayToNewerReadings();
@@ -234,6 +236,50 @@ void TestLockTracker::renewalIsSeenWithoutEvents()
     QCOMPARE(record.renewals, 0U);
     QVERIFY(Milliseconds(record.lease) == 20s);
     QCOMPARE(kinds(tracker), (QList { LockEventKind::Found, LockEventKind::Renewed, LockEventKind::HolderChanged }));
+}
+
+void TestLockTracker::aRewrittenTimeContinuesAHold_data()
+{
+    QTest::addColumn<QByteArray>("form");
+    QTest::addColumn<qint64>("ttlMs");
+    QTest::addColumn<int>("offset"); // of the time, in seconds
+    QTest::addColumn<bool>("wasFree");
+    QTest::addColumn<bool>("isRenewal");
+    const QByteArray uuid = "7b1f0c52-3e9a-4d68-a1c4-52e07d9b3f16";
+    const auto add = [](const char* name, const QByteArray& form, qint64 ttlMs, int offset, bool wasFree,
+                         bool isRenewal) { QTest::newRow(name) << form << ttlMs << offset << wasFree << isRenewal; };
+    add("deadline", "TIME.5:" + uuid, -1, 11, false, true);
+    add("deadline and TTL", uuid + ":TIME", 11'000, 11, false, true);
+    add("heartbeat", R"({"owner":")" + uuid + R"(","heartbeat":TIME})", 11'000, 0, false, true);
+    add("free in between", "TIME.5:" + uuid, -1, 11, true, false);
+    add("time of acquisition", uuid + ":TIME", 11'000, -1, false, false);
+    add("no random part", "web-1:4711:TIME", 11'000, 11, false, false);
+}
+
+void TestLockTracker::aRewrittenTimeContinuesAHold()
+{
+    QFETCH(const QByteArray, form);
+    QFETCH(const qint64, ttlMs);
+    QFETCH(const int, offset);
+    QFETCH(const bool, wasFree);
+    QFETCH(const bool, isRenewal);
+    LockTracker tracker(m_clock, { false, true, {}, true, true });
+    QByteArray value;
+    for (int seconds = 0; seconds <= 4; seconds += 2) {
+        value = QByteArray(form).replace("TIME", QByteArray::number(1'700'000'000 + seconds + offset));
+        KeyReading read = reading(m_clock, value, ttlMs);
+        read.sample.serverMs = (1'700'000'000LL + seconds) * 1000;
+        ChangeHints hints;
+        hints.byEvent = seconds > 0;
+        hints.finalVerb = wasFree && seconds > 0 ? KeyVerb::Deleted : KeyVerb::Ignored;
+        tracker.apply(read, hints);
+        m_clock.time += 2s;
+    }
+
+    const LockRecord& record = tracker.store().find(0, "k")->record();
+    QCOMPARE(record.token, value);
+    QCOMPARE(record.renewals, isRenewal ? 2U : 0U);
+    QCOMPARE(record.surelyHeldFor(m_clock.time) >= 6s, isRenewal);
 }
 
 void TestLockTracker::aClockThatWasSetBackRenewsNothing()

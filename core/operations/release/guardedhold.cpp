@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/guardedhold.h"
+
+#include "assessment/holdidentity.h"
+#include "base/durationtext.h"
+#include "operations/inspect/holderselection.h"
+#include "operations/model/actanswer.h"
+#include "operations/model/operationtext.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// Between two reads that come in quick succession, the TTL of a holder that did nothing differs by less.
+constexpr qint64 otherHolderToleranceMs = 100;
+
+SteadyTime deadlineAfterRead(const LockInspection& lock, qint64 ttlMs)
+{
+    return ttlMs < 0 ? noDeadline : lock.at + Milliseconds(std::min(ttlMs, maximumTtlMs));
+}
+
+bool hasDeadlineMoved(SteadyTime before, SteadyTime now, const LockInspection& lock)
+{
+    if (before == noDeadline || now == noDeadline)
+        return before != now;
+
+    // A TTL of centuries is capped, so that its deadline moves with the clock.
+    const SteadyTime endless = lock.at + Milliseconds(maximumTtlMs / 2);
+    if (before > endless && now > endless)
+        return false;
+    return std::chrono::abs(before - now) > holdTolerance;
+}
+
+/// How many holders other than that of `token` have joined, left, entered again or renewed since the guard's last read.
+quint32 changesOfOtherHolders(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    const qint64 elapsedMs
+        = guard.readAt == unknownTime ? 0 : std::chrono::duration_cast<Milliseconds>(lock.at - guard.readAt).count();
+    const auto hasChanged = [&](const LockHolder& before, const LockHolder& now) {
+        const bool hasRenewed = guard.readAt != unknownTime && before.ttlMs >= 0
+            && now.ttlMs > before.ttlMs - elapsedMs + otherHolderToleranceMs + lock.ttlErrorMs;
+        return hasRenewed || before.count != now.count || before.storedMs != now.storedMs;
+    };
+
+    QHash<QByteArray, const LockHolder*> earlier;
+    for (const LockHolder& holder : guard.holders)
+        earlier.insert(holder.token, &holder);
+    earlier.remove(token);
+
+    quint32 changes = 0;
+    for (const LockHolder& holder : lock.holders) {
+        const LockHolder* before = earlier.take(holder.token);
+        changes += holder.token != token && (!before || hasChanged(*before, holder)) ? 1 : 0;
+    }
+    return changes + quint32(earlier.size());
+}
+
+/// For a holder that has no time of its own in the lock. The server reports only that the key was written, so a write
+/// counts unless a change of another holder explains it.
+bool wasKeyWrittenByHolder(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    const quint32 changes = changesOfOtherHolders(guard, lock, token);
+    const bool hasMoved = guard.deadline && hasDeadlineMoved(*guard.deadline, holdDeadlineOf(lock, token), lock);
+    if (!lock.writes.isKnown())
+        return hasMoved && (changes == 0 || guard.onWrite == HoldGuard::OnWrite::Refuse);
+
+    // A holder may set the key's TTL with a second command.
+    const quint32 writesPerChange = lock.ttlMs >= 0 ? 2 : 1;
+    const quint32 writes = lock.writes.count - std::min(lock.writes.count, guard.writes);
+    return writes > changes * writesPerChange || (hasMoved && changes == 0);
+}
+
+bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    // The deadline of the selection, or one that the operator has typed.
+    const bool isFirstRead = guard.readAt == unknownTime;
+    if (isFirstRead && guard.deadline && hasDeadlineMoved(*guard.deadline, holdDeadlineOf(lock, token), lock))
+        return true;
+
+    if (const qint64 storedMs = storedMsOf(lock.holders, token); guard.storedMs > 0 && storedMs > 0)
+        return storedMs != guard.storedMs;
+    // A lease that has expired stays at zero.
+    if (const std::optional<SteadyTime> own = ownDeadlineOf(lock, token); own && guard.ownDeadline)
+        return hasDeadlineMoved(std::max(*guard.ownDeadline, lock.at), *own, lock);
+    return wasKeyWrittenByHolder(guard, lock, token);
+}
+
+/// Without a TTL or a stored time, nothing but the detection of writes tells two holds apart.
+bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    return guard.onWrite == HoldGuard::OnWrite::Ask && lock.writes.state == KeyWrites::State::Lost
+        && guard.storedMs == 0 && holdDeadlineOf(lock, token) == noDeadline;
+}
+
+} // namespace
+
+SteadyTime holdDeadlineOf(const LockInspection& lock, const QByteArray& token)
+{
+    return deadlineAfterRead(lock, describeHolder(lock, token).ttlMs);
+}
+
+std::optional<SteadyTime> ownDeadlineOf(const LockInspection& lock, const QByteArray& token)
+{
+    const auto holder = std::ranges::find(lock.holders, token, &LockHolder::token);
+    const bool isOneOfMany = lock.type != "string" && holder != lock.holders.end();
+    const qint64 ttlMs = lock.holderLeasesMs.value(token, isOneOfMany ? holder->ttlMs : -1);
+    return ttlMs < 0 ? std::nullopt : std::optional(deadlineAfterRead(lock, ttlMs));
+}
+
+qint64 storedMsOf(const std::vector<LockHolder>& holders, const QByteArray& token)
+{
+    const auto holder = std::ranges::find(holders, token, &LockHolder::token);
+    return holder == holders.end() ? 0 : holder->storedMs;
+}
+
+HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByteArray& token)
+{
+    using OnWrite = HoldGuard::OnWrite;
+    if (guard.isBroken)
+        return guard;
+    if (!lock.exists || !mayBeHeldWith(lock, token)) {
+        guard.isBroken = true;
+        guard.isWritten = false;
+        return guard;
+    }
+
+    const bool isCompared = guard.onWrite == OnWrite::Refuse || guard.onWrite == OnWrite::Ask;
+    const bool isWritten = isCompared && wasHoldWritten(guard, lock, token);
+    if (isWritten) {
+        guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
+        guard.isWatchLost = false;
+    } else if (!guard.isWritten) {
+        guard.isWatchLost = isBlindAfterLoss(guard, lock, token);
+    }
+    guard.isWritten = guard.isWritten || isWritten || guard.isWatchLost;
+    guard.isBroken = guard.isWritten && guard.onWrite == OnWrite::Refuse;
+
+    // An unchanged deadline keeps its first reading, so that many small renewals add up.
+    const SteadyTime deadline = holdDeadlineOf(lock, token);
+    if (!guard.deadline || hasDeadlineMoved(*guard.deadline, deadline, lock))
+        guard.deadline = deadline;
+    if (isWritten || !guard.ownDeadline)
+        guard.ownDeadline = ownDeadlineOf(lock, token);
+    guard.storedMs = storedMsOf(lock.holders, token);
+    guard.holders = lock.holders;
+    guard.writes = lock.writes.isKnown() ? lock.writes.count : guard.writes;
+    guard.readAt = lock.at;
+    return guard;
+}
+
+Error guardError(const HoldGuard& guard, SteadyTime now)
+{
+    if (!guard.isWritten)
+        return makeError(ErrorKind::Taken,
+            OperationText::tr("the hold that you selected has ended, and the lock was acquired again with the same "
+                              "token"));
+    if (guard.isWatchLost)
+        return makeError(ErrorKind::Taken,
+            OperationText::tr("the connection that watched the lock was lost, so the lock may have been renewed or "
+                              "acquired again with the same token"));
+    if (guard.writtenAt == unknownTime)
+        return retakenError();
+
+    const auto ago = std::max(std::chrono::round<std::chrono::seconds>(now - guard.writtenAt), std::chrono::seconds(1));
+    return makeError(ErrorKind::Taken,
+        OperationText::tr("the lock was renewed or acquired again %1 ago, with the same token")
+            .arg(wholeSecondsText(ago)));
+}
+
+} // namespace lockscope

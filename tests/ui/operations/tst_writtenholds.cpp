@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/writtenholdsbox.h"
+#include "support/repeatedholds.h"
+#include "support/testseed.h"
+#include "ui/operations/livereleases.h"
+
+#include "operations/cautionbox.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "redis/sandboxserver.h"
+
+#include <QCheckBox>
+#include <QTest>
+
+namespace lockscope {
+
+/// The dialog releases a hold that was written since its preview only after a further confirmation.
+class WrittenHoldsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void laterHoldSurvivesAtEveryPosition();
+    void liveHolderNeedsOneFurtherConfirmation();
+    void endedHoldShowsNoEqualTokens();
+
+private:
+    /// Opens the dialog for the first holder of `key`, and accepts its cautions.
+    [[nodiscard]] static bool open(const LiveReleases& releases, const LockRecord& lock);
+    [[nodiscard]] static LockRecord read(const LiveReleases& releases, const QByteArray& key);
+
+    std::unique_ptr<SandboxServer> m_server;
+    std::unique_ptr<BlockingClient> m_client;
+};
+
+void WrittenHoldsTest::init()
+{
+    m_server = std::move(*SandboxServer::start());
+    m_client = std::make_unique<BlockingClient>(m_server->socketPath());
+}
+
+LockRecord WrittenHoldsTest::read(const LiveReleases& releases, const QByteArray& key)
+{
+    return recordOf(await(releases.deployment->inspect({ key })).value_or(LockInspection()));
+}
+
+bool WrittenHoldsTest::open(const LiveReleases& releases, const LockRecord& lock)
+{
+    if (!releases.open({ lock }))
+        return false;
+    for (const auto boxes = releases.dialog().findChildren<CautionBox*>(); CautionBox * box : boxes)
+        box->findChild<QCheckBox*>()->setChecked(true);
+    return true;
+}
+
+void WrittenHoldsTest::laterHoldSurvivesAtEveryPosition()
+{
+    QRandomGenerator random(testSeed());
+    TcpProxy proxy(m_server->socketPath());
+    const LiveReleases releases(proxy.spec());
+
+    std::vector<RepeatingWorker> workers(repeatingWorkers.begin(), repeatingWorkers.end());
+    for (int position = 0, run = 0; !workers.empty(); ++run) {
+        const auto worker = workers.begin() + random.bounded(int(workers.size()));
+        const QByteArray key = "lock:job:" + QByteArray::number(run);
+        worker->begin(*m_client, key);
+        const LockRecord lock = read(releases, key);
+
+        const HandoverAtPosition handover(proxy, *m_client, *worker, key, worker->previewRead, position);
+        QVERIFY(open(releases, lock));
+        releases.confirm();
+        QTRY_VERIFY_WITH_TIMEOUT(releases.review().finished()
+                || (releases.review().allLooked() && !releases.review().unconfirmedWrites().isEmpty()),
+            releasePatience);
+
+        const QString context
+            = QStringLiteral("%1 at %2: %3")
+                  .arg(QString::fromLatin1(worker->name), QString::number(position), visibleText(releases.dialog()));
+        QVERIFY2(worker->holds(*m_client, key) == handover.hasHappened(), qPrintable(context));
+        if (handover.hasHappened())
+            ++position;
+        else
+            workers.erase(worker);
+    }
+}
+
+void WrittenHoldsTest::liveHolderNeedsOneFurtherConfirmation()
+{
+    const LiveReleases releases(m_server->spec());
+    m_client->run({ "SET", "lock:a", "web-1:4711", "EX", "600" });
+    QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
+
+    QTimer watchdog;
+    connect(&watchdog, &QTimer::timeout, this, [this] { m_client->run({ "EXPIRE", "lock:a", "900" }); });
+    watchdog.start(5);
+    auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
+    QTRY_VERIFY_WITH_TIMEOUT(box->isVisible(), releasePatience);
+    keepPicture(releases.dialog(), QStringLiteral("release-written-hold"));
+    QVERIFY(visibleText(releases.dialog()).contains(u"renewed or acquired again 1 s ago"));
+    QVERIFY(!releases.canRelease() && !visibleText(releases.dialog()).contains(u"New token"));
+
+    box->findChild<QCheckBox*>()->setChecked(true);
+    releases.confirm();
+    QVERIFY(releases.waitForResults());
+    QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 0);
+}
+
+void WrittenHoldsTest::endedHoldShowsNoEqualTokens()
+{
+    const LiveReleases releases(m_server->spec());
+    m_client->run({ "SET", "lock:a", "web-1:4711" });
+    QVERIFY(open(releases, read(releases, "lock:a")));
+
+    m_client->run({ "DEL", "lock:a" });
+    QTRY_COMPARE_WITH_TIMEOUT(releases.review().at(0).look, ReleaseCandidate::Look::Gone, releasePatience);
+    m_client->run({ "SET", "lock:a", "web-1:4711" });
+    QTRY_COMPARE_WITH_TIMEOUT(releases.review().at(0).look, ReleaseCandidate::Look::HolderChanged, releasePatience);
+
+    const QString text = visibleText(releases.dialog());
+    QVERIFY2(text.contains(u"has ended") && !text.contains(u"New token"), qPrintable(text));
+    QVERIFY(!releases.canRelease() && releases.dialog().findChild<WrittenHoldsBox*>()->isHidden());
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::WrittenHoldsTest)
+#include "tst_writtenholds.moc"
