@@ -4,6 +4,10 @@
 #include "support/blockingclient.h"
 #include "support/tcpproxy.h"
 
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <QTimer>
+
 #include <array>
 
 namespace lockscope {
@@ -67,6 +71,17 @@ inline constexpr std::array repeatingWorkers {
     RepeatingWorker { "member of a set", "11@web-1", "SADD KEY TOKEN", "SREM KEY TOKEN", "SISMEMBER KEY TOKEN",
         "SADD KEY 12@web-2", "SREM KEY 12@web-2" },
 };
+
+/// Like QTest::qWaitFor(), which sleeps between its looks and would delay every request that passes a TcpProxy.
+template <typename Condition> [[nodiscard]] bool waitWithoutSleeping(Condition isMet)
+{
+    const QDeadlineTimer patience(std::chrono::minutes(1));
+    QTimer wakeUp;
+    wakeUp.start(2);
+    while (!isMet() && !patience.hasExpired())
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    return isMet();
+}
 
 /// Has a worker begin its next job right before the server gets one of Lockscope's requests about a key. Position 0 is
 /// the request after the first one with `firstRead`. Only the last round trip, which is the release itself, is left

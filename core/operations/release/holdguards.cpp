@@ -314,15 +314,34 @@ void HoldGuards::countWrites(const WatchTicket& ticket, UniqueFunction<void(cons
 
 void HoldGuards::inspect(const InspectRequest& request, LockRouter::Handler<LockInspection> handler)
 {
-    m_router.inspect(request, [this, request, handler = std::move(handler)](Result<LockInspection> seen) mutable {
-        if (!seen)
-            return handler(std::move(seen));
-        countWrites(
-            request.watch, [seen = std::move(*seen), handler = std::move(handler)](const KeyWrites& writes) mutable {
-                seen.writes = writes;
-                handler(std::move(seen));
-            });
-    });
+    constexpr int mostReadAttempts = 3;
+    readAndCount(request, mostReadAttempts, std::move(handler));
+}
+
+/// Only a structure's contents show whose write it was, so a structure that is written during the read is read again.
+void HoldGuards::readAndCount(
+    const InspectRequest& request, int attemptsLeft, LockRouter::Handler<LockInspection> handler)
+{
+    const auto found = request.watch ? m_watches.find(request.watch) : m_watches.end();
+    const quint32 earlierWrites = found == m_watches.end() ? 0 : found->second->writes().count;
+
+    auto conclude = [=, this, handler = std::move(handler)](Result<LockInspection> seen) mutable {
+        const bool isOvertaken
+            = seen && !seen->holders.empty() && seen->writes.isKnown() && seen->writes.count != earlierWrites;
+        if (isOvertaken && attemptsLeft > 1)
+            return readAndCount(request, attemptsLeft - 1, std::move(handler));
+        handler(std::move(seen));
+    };
+    m_router.inspect(
+        request, [this, ticket = request.watch, conclude = std::move(conclude)](Result<LockInspection> seen) mutable {
+            if (!seen)
+                return conclude(std::move(seen));
+            countWrites(
+                ticket, [seen = std::move(*seen), conclude = std::move(conclude)](const KeyWrites& writes) mutable {
+                    seen.writes = writes;
+                    conclude(std::move(seen));
+                });
+        });
 }
 
 std::optional<ForceReleaseResult> HoldGuards::resultOfLook(

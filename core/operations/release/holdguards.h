@@ -44,6 +44,7 @@ private:
     using Trackers = std::map<QString, std::shared_ptr<WriteTracker>>; // by the master's address
 
     [[nodiscard]] std::shared_ptr<WriteTracker> trackerOf(const TrackingTicket& ticket, const ConnectionSpec& master);
+    void readAndCount(const InspectRequest& request, int attemptsLeft, LockRouter::Handler<LockInspection> handler);
     void withMasters(const InspectRequest& request, UniqueFunction<void(const Masters&)> handler);
     void startTracking(const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next);
     [[nodiscard]] bool needsOwnConnection(const Watch& watch, WatchUse use) const;

@@ -32,12 +32,14 @@ inline bool showsAllReads(const ForceReleaseDialog& dialog)
 
 /// The release dialog over a real deployment, without the rest of the window.
 struct LiveReleases {
-    explicit LiveReleases(const ConnectionSpec& spec, Environment environment = Environment::Unspecified)
+    explicit LiveReleases(
+        const ConnectionSpec& spec, Environment environment = Environment::Unspecified, bool watchesLocks = true)
     {
         qputenv("XDG_CONFIG_HOME", QFile::encodeName(folder.path())); // no safety limit is set
         DeploymentOptions options;
         options.specs = { spec };
         options.environment = environment;
+        options.watchLocks = watchesLocks;
         options.auditFile = auditFile();
         deployment = std::move(*LiveDeployment::create(options));
         deployment->start();

@@ -420,12 +420,12 @@ void FrontEndsTest::pipedOutputKeepsItsLabels()
 
     QCOMPARE(labelsOf(QStringLiteral("show lock:payout"), QStringLiteral(R"((?m)^(\S+(?: for)?)  )")),
         u"key,node,state,type,stored,family,confidence,token,fingerprint,owner,held for,problem,alive?,remaining,idle,"
-        u"waiters,beside,endings,next");
+        u"waiters,multi-lock,beside,endings,next");
     cli.ask({ "FLUSHALL" });
     createBlockingLock(cli);
     QCOMPARE(labelsOf(QStringLiteral("force-release lock:payout --any-token --dry-run"),
                  QStringLiteral(R"((?m)^  (\S+): )")),
-        u"Stored,Related,Holder,Problem,Alive?,Waiting,Fencing,Afterwards");
+        u"Stored,Related,Holder,Together,Problem,Alive?,Waiting,Fencing,Afterwards");
 }
 
 void FrontEndsTest::windowExplainsAnUnprovenAge()

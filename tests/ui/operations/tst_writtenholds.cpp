@@ -55,21 +55,21 @@ void WrittenHoldsTest::laterHoldSurvivesAtEveryPosition()
 {
     QRandomGenerator random(testSeed());
     TcpProxy proxy(m_server->socketPath());
-    const LiveReleases releases(proxy.spec());
+    const LiveReleases releases(proxy.spec(), Environment::Unspecified, false); // a watch's reads are no positions
 
     std::vector<RepeatingWorker> workers(repeatingWorkers.begin(), repeatingWorkers.end());
     for (int position = 0, run = 0; !workers.empty(); ++run) {
         const auto worker = workers.begin() + random.bounded(int(workers.size()));
-        const QByteArray key = "lock:job:" + QByteArray::number(run);
+        const QByteArray key = "job:" + QByteArray::number(run) + ":lock";
         worker->begin(*m_client, key);
         const LockRecord lock = read(releases, key);
 
         const HandoverAtPosition handover(proxy, *m_client, *worker, key, worker->previewRead, position);
         QVERIFY(open(releases, lock));
         releases.confirm();
-        QTRY_VERIFY_WITH_TIMEOUT(releases.review().finished()
-                || (releases.review().allLooked() && !releases.review().unconfirmedWrites().isEmpty()),
-            releasePatience);
+        const ReleaseReview& review = releases.review();
+        QVERIFY(waitWithoutSleeping(
+            [&review] { return review.finished() || (review.allLooked() && !review.unconfirmedWrites().isEmpty()); }));
 
         const QString context
             = QStringLiteral("%1 at %2: %3")

@@ -241,7 +241,7 @@ void ReleaseInvariantsTest::sharedTokenIsGuardedAndNamed()
     QVERIFY(terminal.waitFor("Type yes") && terminal.output().contains("same token"));
     ask("DEL lock:a");
     ask(second);
-    terminal.type("yes\n");
+    terminal.type("yes\nno\n");
     QCOMPARE(CliFixture::finish(*process).status, 1);
     QCOMPARE(ask("EXISTS lock:a"), "1");
     const CliResult released = release(selection + " --quiet");

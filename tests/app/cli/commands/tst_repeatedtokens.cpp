@@ -67,7 +67,7 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
     qsizetype answers = 0;
     const auto hasEnded = [&process] { return process->state() == QProcess::NotRunning; };
     const auto isAsked = [&] { return terminal.waitFor({}) && terminal.output().count("Type yes") > answers; };
-    while (QTest::qWaitFor([&] { return isAsked() || hasEnded(); }, patienceMs) && !hasEnded()) {
+    while (waitWithoutSleeping([&] { return isAsked() || hasEnded(); }) && !hasEnded()) {
         if (answers++ == 0 && meanwhile)
             meanwhile();
         const bool isFurther = terminal.output().count(furtherQuestion) > dialogue.furtherQuestions;
