@@ -11,6 +11,7 @@
 #include "cli/output/texttable.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "operations/model/actanswer.h"
 #include "operations/release/acttext.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/actshell.h"
@@ -53,11 +54,16 @@ QString outcomeText(ReleaseOutcome outcome, bool isWrongToken)
     return Cli::tr("outcome unknown; the action was not retried");
 }
 
-/// If the token is the same, the holder may be too, and the error says what has happened.
+/// Whether the lock still has the selected holder, but perhaps another hold. The error then says what has happened.
+bool hasSameHolderAsSelected(const ForceReleaseResult& result)
+{
+    return result.outcome == ReleaseOutcome::HolderChanged && result.error
+        && result.error->detail != newOwnerError().detail;
+}
+
 QString outcomeText(const ForceReleaseResult& result, bool isWrongToken)
 {
-    const bool hasSameToken = result.outcome == ReleaseOutcome::HolderChanged && result.error;
-    return hasSameToken ? Cli::tr("not released") : outcomeText(result.outcome, isWrongToken);
+    return hasSameHolderAsSelected(result) ? Cli::tr("not released") : outcomeText(result.outcome, isWrongToken);
 }
 
 QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
@@ -543,7 +549,7 @@ QByteArray resultsText(
         text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result, isWrongToken);
         if (result.target.isOneOfSeveral && !result.target.expectedToken.isEmpty())
             text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
-        else if (result.outcome == ReleaseOutcome::HolderChanged && !result.error)
+        else if (result.outcome == ReleaseOutcome::HolderChanged && !hasSameHolderAsSelected(result))
             text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
         if (result.mayBeTakenOver() && result.outcome != ReleaseOutcome::Done)
             text += QStringLiteral(" (")

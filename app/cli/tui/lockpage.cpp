@@ -132,7 +132,8 @@ void LockPage::onChanged()
     // Another holder is another case: everything is read anew, and wants its own reason.
     // A batch skips such a lock instead.
     if (isDeciding && !m_batches && candidate.look == ReleaseCandidate::Look::HolderChanged) {
-        const std::optional<Error> sameToken = m_release->review().forecast(0).error;
+        const bool isRetaken = candidate.guards.value(candidate.seen.token).isBroken;
+        const std::optional<Error> sameToken = isRetaken ? m_release->review().forecast(0).error : std::nullopt;
         const QString message = sameToken
             ? Cli::tr("Nothing was released: %1. The current hold is shown.").arg(sameToken->detail)
             : Cli::tr("The holder has changed, so nothing was released. The new holder is shown.");

@@ -373,8 +373,7 @@ void ReleaseEvidenceTest::counterIsNoLock()
 void ReleaseEvidenceTest::unfinishedSearchForOtherKeysIsAdmitted()
 {
     const QByteArray note = "other keys of this lock was cut short";
-    m_cli->ask({ "HSET", "lock:a", "8743c9c0-0795-4907-87fd-6c719a6b4586:1", "1" });
-    m_cli->ask({ "EXPIRE", "lock:a", "600" });
+    m_cli->ask({ "SET", "lock:a", "BU_GXELn3N46hOOiih9ECQ", "EX", "600" });
     QVERIFY(!release("lock:a --any-token --dry-run").contains(note));
 
     deny("-scan");
