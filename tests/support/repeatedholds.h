@@ -22,7 +22,8 @@ struct RepeatingWorker {
     const char* check; ///< replies 1 while the worker holds the lock
     const char* otherJoins = ""; ///< another holder of the same lock
     const char* otherLeaves = "";
-    const char* previewRead = "STRLEN"; ///< in the request that reads the hold for its preview, and in no scan
+    /// Words in the successive requests that read the hold for its preview. No scan sends the first one.
+    const char* previewRead = "STRLEN";
 
     /// Returns the number in the last reply.
     qint64 run(BlockingClient& client, const char* commands, const QByteArray& key, int ttlSeconds = 600) const
@@ -67,7 +68,7 @@ inline constexpr std::array repeatingWorkers {
         "HSET KEY mode read TOKEN 1;SET {KEY}:TOKEN:rwlock_timeout:1 1 EX TTL;EXPIRE KEY TTL",
         "HDEL KEY TOKEN;DEL {KEY}:TOKEN:rwlock_timeout:1", "HEXISTS KEY TOKEN",
         "HSET KEY mode read OTHER 1;SET {KEY}:OTHER:rwlock_timeout:1 1 EX TTL;EXPIRE KEY TTL",
-        "HDEL KEY OTHER;DEL {KEY}:OTHER:rwlock_timeout:1", "rwlock_timeout:1" },
+        "HDEL KEY OTHER;DEL {KEY}:OTHER:rwlock_timeout:1", "STRLEN;rwlock_timeout:1" },
     RepeatingWorker { "member of a set", "11@web-1", "SADD KEY TOKEN", "SREM KEY TOKEN", "SISMEMBER KEY TOKEN",
         "SADD KEY 12@web-2", "SREM KEY 12@web-2" },
 };
@@ -84,12 +85,13 @@ template <typename Condition> [[nodiscard]] bool waitWithoutSleeping(Condition i
 }
 
 /// Has a worker begin its next job right before the server gets one of Lockscope's requests about a key. Position 0 is
-/// the request after the first one with `firstRead`. Only the last round trip, which is the release itself, is left
-/// out.
+/// the next request once the words of `firstRead`, separated by semicolons, have been sent in their order. Only the
+/// last round trip, which is the release itself, is left out.
 class HandoverAtPosition final : public QObject {
 public:
     HandoverAtPosition(TcpProxy& proxy, BlockingClient& client, const RepeatingWorker& worker, const QByteArray& key,
         const QByteArray& firstRead, int position)
+        : m_awaitedWords(firstRead.split(';'))
     {
         connect(&proxy, &TcpProxy::requestArrived, this, [=, this, &client, &worker](const QByteArray& request) {
             const bool namesKey = request.contains(key);
@@ -98,11 +100,12 @@ public:
             if (m_isOver || (!namesKey && !isCheck))
                 return;
 
-            if (m_hasBegun && m_requests++ == position) {
+            if (m_awaitedWords.isEmpty() && m_requests++ == position) {
                 worker.beginNextJob(client, key);
                 m_hasHappened = true;
             }
-            m_hasBegun = m_hasBegun || (namesKey && request.contains(firstRead));
+            while (namesKey && !m_awaitedWords.isEmpty() && request.contains(m_awaitedWords.first()))
+                m_awaitedWords.removeFirst();
         });
     }
 
@@ -110,8 +113,8 @@ public:
     [[nodiscard]] bool hasHappened() const { return m_hasHappened; }
 
 private:
+    QByteArrayList m_awaitedWords;
     int m_requests = 0;
-    bool m_hasBegun = false;
     bool m_hasHappened = false;
     bool m_isOver = false;
 };
