@@ -220,12 +220,20 @@ void ReleaseActsTest::theConnectionOfTheEvidenceIsClosed()
     QVERIFY(m_fake->lock("lock:a"));
 }
 
+/// The earlier read also saw a longer TTL. Otherwise, the next read would show a renewal.
+static void makeReadStale(ReleaseImpact& impact)
+{
+    impact.seen.at -= 3s;
+    if (impact.seen.ttlMs >= 0)
+        impact.seen.ttlMs += 3000;
+}
+
 void ReleaseActsTest::anotherConnectionIsNotClosedInstead()
 {
     qint64 asked = 0;
     QList<qint64> ids { 77, 78, 79 };
     m_fake->setImpact([&](ReleaseImpact& impact) {
-        impact.seen.at -= 3s; // each time it has to be looked at once more
+        makeReadStale(impact); // each time it has to be looked at once more
         ++asked;
         for (const qint64 id : std::as_const(ids)) {
             ClientSeen client;
@@ -320,7 +328,7 @@ void ReleaseActsTest::stoppedBetweenTwo()
 
 void ReleaseActsTest::staleLooksAreRenewedFirst()
 {
-    m_fake->setImpact([](ReleaseImpact& impact) { impact.seen.at -= 3s; });
+    m_fake->setImpact(makeReadStale);
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
     const int looks = m_fake->inspections();
@@ -332,7 +340,7 @@ void ReleaseActsTest::staleLooksAreRenewedFirst()
 
 void ReleaseActsTest::anAdoptedHolderStaysChosen()
 {
-    m_fake->setImpact([](ReleaseImpact& impact) { impact.seen.at -= 3s; });
+    m_fake->setImpact(makeReadStale);
     m_fake->changeSilently("lock:a", "token-of-another");
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
@@ -344,7 +352,7 @@ void ReleaseActsTest::anAdoptedHolderStaysChosen()
 
 void ReleaseActsTest::aDifferenceStopsTheAct()
 {
-    m_fake->setImpact([](ReleaseImpact& impact) { impact.seen.at -= 3s; });
+    m_fake->setImpact(makeReadStale);
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
     m_fake->changeSilently("lock:a", "token-of-another");
