@@ -414,6 +414,7 @@ Status StressCommand::check()
 
     if (!m_expected.isEmpty())
         m_outputs.expectation.verdict = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;
+    m_outputs.expectation.isComparison = !m_compared.isEmpty();
     m_outputs.expectation.isOwnExperiment
         = !firstGiven({ "hold", "fault", "duration", "sections", "expect", "compare" }).isEmpty();
     return m_compared.isEmpty() ? checkConfig(m_config) : checkPlan({ m_config, m_compared, m_repeats.value_or(5) });

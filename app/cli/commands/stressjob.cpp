@@ -33,18 +33,29 @@ Result<std::shared_ptr<const StressReport>> awaitStressRun(
     QObject::connect(&run, &StressTrial::finished, &loop, &QEventLoop::quit);
     QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &run, &StressTrial::stop);
 
+    QSet<QString> printed;
+    const auto printFailures = [&session, &printed](const QList<LockCheck>& checks) {
+        for (const QStringList lines = newFailureLines(checks, printed); const QString& line : lines)
+            session.note(line);
+    };
+
     QTimer status;
-    QObject::connect(&status, &QTimer::timeout, &loop, [&session, &run] {
-        if (const std::shared_ptr<const StressProgress> progress = run.mainRun().progress())
+    QObject::connect(&status, &QTimer::timeout, &loop, [&session, &run, &printFailures] {
+        const std::shared_ptr<const StressProgress> progress = run.mainRun().progress();
+        if (progress)
+            printFailures(progress->checks);
+        if (progress && !session.invocation().json)
             session.showStatus(stressProgressText(*progress));
     });
-    if (!session.invocation().json)
-        status.start(statusInterval);
+    status.start(statusInterval);
 
     run.start();
     loop.exec();
     session.showStatus({});
-    return run.result();
+    Result<std::shared_ptr<const StressReport>> report = run.result();
+    if (report)
+        printFailures((*report)->checks);
+    return report;
 }
 
 Status saveStressFiles(const StressReport& report, const StressOutputs& outputs)
@@ -86,7 +97,7 @@ Result<int> runStressJob(
     if (code == 1 && outputs.expectation.verdict == StressVerdict::Violated && report.verdict() == StressVerdict::Held)
         session.note(Cli::tr("A violation was expected, but none occurred."));
     if (code == 0 && countChecks(report.checks, CheckResult::Failed) > 0 && report.verdict() == StressVerdict::Held)
-        session.note(Cli::tr("With these options, a failed check changes the exit code only with --fail-on-findings."));
+        session.note(Cli::tr("With --expect, a failed check changes the exit code only with --fail-on-findings."));
     return session.exitStatus(code);
 }
 

@@ -39,8 +39,12 @@ Result<ProgramReport> awaitProgramTest(Session& session, const ProgramConfig& co
 
     QEventLoop loop;
     QObject::connect(&test, &ProgramTest::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&test, &ProgramTest::progressed, &loop,
-        [&session, &test] { session.showStatus(programProgressText(test.report())); });
+    QSet<QString> printed;
+    QObject::connect(&test, &ProgramTest::progressed, &loop, [&session, &test, &printed] {
+        for (const QStringList lines = newFailureLines(test.report().checks, printed); const QString& line : lines)
+            session.note(line);
+        session.showStatus(programProgressText(test.report()));
+    });
     QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &test, &ProgramTest::stop);
     loop.exec();
     session.showStatus({});

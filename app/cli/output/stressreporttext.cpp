@@ -151,6 +151,9 @@ QList<LockCheck> foldedChecks(const QList<LockCheck>& checks)
     return folded;
 }
 
+/// Repeats the first line, because a terminal shows only the end of a long report.
+QString withClosingVerdict(const QString& report) { return report + u'\n' + report.section(u'\n', 0, 0) + u'\n'; }
+
 } // namespace
 
 QString lockChecksText(const QList<LockCheck>& checks, bool isVerbose)
@@ -178,18 +181,32 @@ QString stressReportText(const StressReport& report, const StressExpectation& ex
 
     const QString load = loadExplanationLines(report) + loadMetricLines(report);
     if (report.like)
-        return loadLabelLine(report) + like + u'\n' + Cli::tr("Load:") + u'\n' + load;
+        return withClosingVerdict(loadLabelLine(report) + like + u'\n' + Cli::tr("Load:") + u'\n' + load);
     if (report.checks.isEmpty())
-        return loadLabelLine(report) + load;
+        return withClosingVerdict(loadLabelLine(report) + load);
 
     const QString checks = u'\n' + Cli::tr("Checks: %1").arg(checkCountsText(report.checks)) + u'\n'
         + lockChecksText(report.checks, isVerbose) + leaseLimitsText() + QStringLiteral("\n\n") + Cli::tr("Load:")
         + u'\n';
-    if (report.missingCheck() && !expectation.isOwnExperiment)
-        return Cli::tr("NOT TESTED: %1").arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load;
-    if (countChecks(report.checks, CheckResult::Failed) == 0)
-        return loadLabelLine(report) + checks + load;
-    return Cli::tr("FAILED: %1").arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load;
+    const bool isUntested = report.missingCheck() && !expectation.isOwnExperiment;
+    if (!isUntested && countChecks(report.checks, CheckResult::Failed) == 0)
+        return withClosingVerdict(loadLabelLine(report) + checks + load);
+
+    const QString label = isUntested ? Cli::tr("NOT TESTED: %1") : Cli::tr("FAILED: %1");
+    return withClosingVerdict(label.arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load);
+}
+
+QStringList newFailureLines(const QList<LockCheck>& checks, QSet<QString>& printed)
+{
+    QStringList lines;
+    for (const LockCheck& check : checks) {
+        const QString title = checkTitleText(check);
+        if (check.result != CheckResult::Failed || printed.contains(title))
+            continue;
+        printed.insert(title);
+        lines += Cli::tr("Check failed: %1. %2").arg(title, check.cause);
+    }
+    return lines;
 }
 
 QString programReportText(const ProgramReport& report, bool isVerbose)
@@ -201,7 +218,7 @@ QString programReportText(const ProgramReport& report, bool isVerbose)
     if (!report.checks.isEmpty())
         text += u'\n' + Cli::tr("Checks: %1").arg(checkCountsText(report.checks)) + u'\n'
             + lockChecksText(report.checks, isVerbose);
-    return text;
+    return withClosingVerdict(text);
 }
 
 QString stressProgressText(const StressProgress& progress)

@@ -51,6 +51,8 @@ struct ProgramLock {
     bool isRenewalUnseen = false; ///< it also had not renewed the lock by then
     /// The ProgramConfig::duration that covers the TTL, if no run was watched for that long and none renewed the lock.
     std::optional<std::chrono::seconds> neededDuration {};
+    /// A ProgramConfig::duration that would watch a refused run for longer, if the lab had to end it while it waited.
+    std::optional<std::chrono::seconds> waiterDuration {};
 };
 
 /// A line that both undisturbed runs printed after they had acquired a lock. A value.

@@ -2,6 +2,7 @@
 #include "lab/programs/keydaemonrun.h"
 
 #include "lab/programs/missedruns.h"
+#include "lab/programs/scheduleposition.h"
 
 #include <algorithm>
 
@@ -9,26 +10,20 @@ namespace lockscope {
 
 namespace {
 
-bool hasRenewal(const ProgramHold& hold)
+bool hasRenewal(const ProgramTrace& trace, const ProgramKey& key)
 {
-    return std::ranges::any_of(hold.ownWrites(), [&hold](qsizetype write) { return !hold.isRelease(write); });
+    return std::ranges::any_of(schedulePositionsOf({ trace }, {}, key), [&key](const SchedulePosition& position) {
+        const SnapshotKey* const held = position.step().stateBefore(key);
+        return position.role == SchedulePosition::Role::Renewal && (!held || held->ttlMs >= 0);
+    });
 }
 
-bool isSignaledBeforeRenewal(const ProgramHold& hold)
+bool isSignaledBeforeRenewal(const ProgramTrace& trace, const ProgramKey& key)
 {
-    const bool isReleasedUnasked = hold.isReleased() && !hold.followsSignal(hold.steps.size() - 1);
-    return hold.signaledAt && !isReleasedUnasked && !hasRenewal(hold);
+    return trace.signaledAt && ProgramHold::of(trace, key).releasedAt() > *trace.signaledAt && !hasRenewal(trace, key);
 }
 
 } // namespace
-
-KeyDaemonRun::KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks)
-    : m_context(context)
-    , m_hold(hold)
-    , m_key(hold.key)
-    , m_checks(checks)
-{
-}
 
 Task<> KeyDaemonRun::observe()
 {
@@ -40,8 +35,9 @@ Task<> KeyDaemonRun::observe()
         co_await record(*m_hold.ttl());
 
         // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
+        const ProgramTrace run = m_context.daemonRuns.value(m_key);
         m_hasWatchedWholeTtl
-            = isSignaledBeforeRenewal(hold()) && *hold().signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
+            = isSignaledBeforeRenewal(run, m_key) && *run.signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
         if (m_hasWatchedWholeTtl)
             co_await record(*m_hold.ttl() / 2);
     }
@@ -50,7 +46,7 @@ Task<> KeyDaemonRun::observe()
 
 Task<> KeyDaemonRun::record(Milliseconds renewalTime)
 {
-    const MissableSchedule schedule = [this, renewalTime](bool) { return tryRun(renewalTime); };
+    const MissableSchedule schedule = [this, renewalTime] { return tryRun(renewalTime); };
     co_await repeatMissedRuns(m_checks, ProgramCheck::LateRelease, true, schedule);
     adoptRecordedRun();
 }
@@ -68,8 +64,8 @@ Task<QString> KeyDaemonRun::tryRun(Milliseconds renewalTime)
     ProgramRun run(m_context, m_context.plan);
     run.endWithSignal(programlimits::shutdown);
 
-    // One write may only restart a cooldown whose value is a time; see hasOwner().
-    int awaitedRenewals = mayHoldTime(m_hold.token()) ? 2 : 1;
+    // One write may only restart a cooldown whose value is a time or a constant.
+    int awaitedRenewals = hasSameOwnerName(m_hold.token(), m_twin.token()) ? 2 : 1;
     bool hasAcquired = false;
     bool isReleased = false;
     while (!isReleased) {
@@ -117,12 +113,14 @@ void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
     }
 }
 
-bool KeyDaemonRun::isReleaseUnseen() const { return !hold().isReleased() && (hold().signaledAt || !hold().hasExited); }
+bool KeyDaemonRun::isReleaseUnseen() const
+{
+    return !hold().isReleased() && (m_context.daemonRuns.value(m_key).signaledAt || !hold().hasExited);
+}
 
 bool KeyDaemonRun::isRenewalUnseen() const
 {
-    const bool renewsAfterExpiry = m_hold.hasOutlivedTtl && hasRenewal(m_hold);
-    return isSignaledBeforeRenewal(hold()) && !renewsAfterExpiry;
+    return isSignaledBeforeRenewal(m_context.daemonRuns.value(m_key), m_key) && !hasRenewal(m_context.second, m_key);
 }
 
 std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programchecks.h"
-#include "lab/programs/programrun.h"
+#include "lab/programs/keyundertest.h"
 
 namespace lockscope {
 
 /// One more undisturbed run, for a lock that the program still held when the lab ended it. The run continues until it
 /// renews the lock, and then gets SIGTERM, so that it may release the lock. One thread.
-class KeyDaemonRun {
+class KeyDaemonRun : private KeyUnderTest {
 public:
-    /// `hold` comes from an undisturbed run. Obstacles go to `checks`. All arguments outlive this object.
-    KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks);
+    explicit KeyDaemonRun(const KeyUnderTest& key)
+        : KeyUnderTest(key)
+    {
+    }
 
     /// Call it once. It starts no run if the hold was complete, or if the context already has a run for the key.
     Task<> observe();
@@ -32,10 +33,6 @@ private:
     Task<QString> tryRun(Milliseconds renewalTime);
     void awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const;
 
-    ProgramContext& m_context;
-    const ProgramHold& m_hold;
-    const ProgramKey m_key;
-    ProgramChecks& m_checks;
     std::optional<ProgramHold> m_longerHold;
     bool m_hasWatchedWholeTtl = false; ///< and has seen no renewal
 };

@@ -2,7 +2,7 @@
 #include "lab/programs/keyexamination.h"
 
 #include "lab/model/stresstext.h"
-#include "lab/programs/keylatewrites.h"
+#include "lab/programs/keyschedule.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 #include "lab/programs/programadvice.h"
@@ -36,12 +36,12 @@ KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold,
     , m_hold(hold)
     , m_twin(twin)
     , m_key(hold.key)
-    , m_hasOwner(hasOwner(hold, twin))
     , m_work(context.first, context.second, hold.key)
     , m_plan(planRuns())
     , m_checks(hold.key.name, hold.ttl())
-    , m_exclusion(context, hold, twin, m_work, m_plan, m_checks)
-    , m_daemonRun(context, hold, m_checks)
+    , m_shared { context, hold, twin, m_work, m_plan, m_checks }
+    , m_exclusion(m_shared)
+    , m_daemonRun(m_shared)
 {
 }
 
@@ -65,12 +65,10 @@ ProgramPlan KeyExamination::planRuns() const
     return plan;
 }
 
-Task<> KeyExamination::run(QByteArrayList suspects)
+Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
 {
     co_await m_exclusion.checkExclusion();
     noteSharedOwner();
-    if (suspects.isEmpty() && isNewMarker())
-        co_return;
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
     const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
@@ -79,10 +77,11 @@ Task<> KeyExamination::run(QByteArrayList suspects)
 
     co_await m_daemonRun.observe();
     noteRejections();
-    judgeRefusedAttempt();
+    ScheduleVerdict verdict(m_shared, m_exclusion, m_daemonRun.hold());
+    verdict.judgeFirstAttempt();
     if (isWantedProgramCheck(suspects, ProgramCheck::InterruptedAcquire))
         co_await checkCrash();
-    co_await checkLateWrites(suspects);
+    co_await runSchedule(verdict, positions, !suspects.isEmpty());
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
@@ -105,38 +104,50 @@ Task<> KeyExamination::run(QByteArrayList suspects)
     }
 }
 
-Task<> KeyExamination::checkLateWrites(QByteArrayList suspects)
+Task<> KeyExamination::runSchedule(ScheduleVerdict& verdict, SchedulePositions positions, bool isConfirmation)
 {
-    const ProgramHold& hold = m_daemonRun.hold();
-    QSet<QByteArray> testedShapes;
-    if (m_hasOwner || hasOwner(hold, m_twin)) {
-        co_await examineWrites(hold, suspects, testedShapes);
+    KeySchedule schedule(m_shared, m_exclusion);
+    if (!isConfirmation)
+        positions = co_await schedule.findPositions();
+    const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
+    m_failedPositions = verdict.judge(outcomes);
+    noteUnseenWrites();
 
-        // A daemon's run gets its signal by the end of the TTL, so it may lack a renewal that comes later.
-        if (&hold != &m_hold && m_hold.hasOutlivedTtl)
-            co_await examineWrites(m_hold, suspects, testedShapes);
+    const ProgramRefusal& refusal = *m_exclusion.refusal();
+    if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited))
+        noteWaiter(m_exclusion.rival(), refusal.attempt);
+    for (const ScheduleOutcome& outcome : outcomes) {
+        if (outcome.position.role == SchedulePosition::Role::Attempt && m_hold.hasExited && !outcome.harm)
+            noteWaiter(outcome.trace, outcome.metStep());
     }
-
-    const QList<qsizetype> writes = hold.ownWrites();
-    if (m_daemonRun.isRenewalUnseen())
-        m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
-    if (!hold.isReleased())
-        m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
-    else if (writes.isEmpty())
-        m_checks.skip(ProgramCheck::LateRelease, KeyLateWrites::noSuccessorText());
 }
 
-Task<> KeyExamination::examineWrites(const ProgramHold& hold, QByteArrayList suspects, QSet<QByteArray>& testedShapes)
+// The waiter's own limit is unknown, but it is rarely longer than the lease that it waits for.
+void KeyExamination::noteWaiter(const ProgramTrace& run, const ProgramStep& attempt)
 {
-    KeyLateWrites late(m_context, hold, m_twin, m_plan, m_exclusion, m_checks);
-    const QSet<QByteArray> earlier = testedShapes;
-    const QList<qsizetype> writes = hold.ownWrites();
-    for (const qsizetype write : writes) {
-        const QByteArray shape = hold.steps[write].shape;
-        testedShapes.insert(shape);
-        if (!earlier.contains(shape) && isWantedProgramCheck(suspects, late.checkOf(write)))
-            co_await late.examine(write);
-    }
+    const Milliseconds waited = std::chrono::ceil<Milliseconds>(run.endedAt - attempt.sentAt());
+    const Milliseconds lease = std::min<Milliseconds>(m_hold.ttl().value_or(waited), lastingLease);
+    if (!run.hasFinished() && !m_waiterDuration)
+        m_waiterDuration = std::chrono::ceil<std::chrono::minutes>(waited + std::max(waited, lease));
+}
+
+void KeyExamination::noteUnseenWrites()
+{
+    if (m_daemonRun.isRenewalUnseen())
+        m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
+    if (!m_daemonRun.hold().isReleased())
+        m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
+    else if (m_work.isUnprotected())
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work is printed after the release"),
+            StressText::tr("The lock may not cover the work, because the program releases it before that line."),
+            StressText::tr("Wait for the work before the release, or match a line that is printed during the hold."));
+}
+
+bool KeyExamination::showsProtectedWork() const
+{
+    return m_exclusion.isLock()
+        && (m_exclusion.refusal()->hasSkippedWork()
+            || omitsHolderLine(m_context.first, m_context.second, m_key, m_exclusion.rival().lines));
 }
 
 bool KeyExamination::isData() const
@@ -144,15 +155,6 @@ bool KeyExamination::isData() const
     return m_exclusion.refusal()
         && (m_exclusion.refusal()->isData
             || (!m_exclusion.isLock() && !m_exclusion.stopsWork() && m_hold.isReadAsData()));
-}
-
-// A quorum of other servers lets a refused run work, even if the key is a lock.
-bool KeyExamination::isNewMarker() const
-{
-    const bool hasLateWrite = m_hold.hasOutlivedTtl || m_twin.hasOutlivedTtl;
-    const bool mayGuardWork
-        = m_context.config.work.isEmpty() || m_exclusion.stopsWork() || m_context.otherServers.areSeveral();
-    return hasLateWrite && !mayGuardWork && !m_context.first.markers.contains(m_key);
 }
 
 std::optional<ProgramLock> KeyExamination::lock() const
@@ -180,6 +182,7 @@ std::optional<ProgramLock> KeyExamination::lock() const
     found.isReleaseUnseen = m_daemonRun.isReleaseUnseen();
     found.isRenewalUnseen = m_daemonRun.isRenewalUnseen();
     found.neededDuration = m_daemonRun.neededDuration();
+    found.waiterDuration = m_waiterDuration;
     return found;
 }
 
@@ -210,25 +213,6 @@ void KeyExamination::noteRejections()
     }
 }
 
-void KeyExamination::judgeRefusedAttempt()
-{
-    constexpr ProgramCheck check = ProgramCheck::RefusedAttempt;
-    if (!m_exclusion.refusal()->harm)
-        return m_checks.pass(check);
-    if (!m_hasOwner || !m_exclusion.refusal()->isHarmProven)
-        return m_checks.skip(check,
-            StressText::tr(
-                "A refused run changes the key, but it may be extending a cooldown or replacing a stale lock."));
-
-    const ProgramStep& harm = *m_exclusion.refusal()->harm;
-    m_checks.noteAcquisition(programA, m_hold.acquisition);
-    m_checks.noteRefusal(programB, m_exclusion.refusal()->attempt);
-    if (harm.shape != m_exclusion.refusal()->attempt.shape)
-        m_checks.noteCommands(programB, StressText::tr("%1 sends further commands."), { harm });
-    m_checks.noteWait(harmText(harm.harmTo(m_key)).arg(checkClientName(programA)));
-    m_checks.convict(check, harm.releases(m_key) ? Mistake::ReleasesAfterRefusal : Mistake::AttemptHarmsHolder);
-}
-
 Task<> KeyExamination::checkCrash()
 {
     const QString fix = explainMistake(Mistake::TtlSetSeparately, QString()).fix;
@@ -249,7 +233,7 @@ Task<> KeyExamination::checkCrash()
         co_return;
     }
 
-    const MissableSchedule schedule = [this](bool) { return crashBeforeTtl(); };
+    const MissableSchedule schedule = [this] { return crashBeforeTtl(); };
     co_await repeatMissedRuns(
         m_checks, ProgramCheck::InterruptedAcquire, isProgramsOwnKey(m_context.config, m_key), schedule);
 }
@@ -259,7 +243,7 @@ Task<QString> KeyExamination::crashBeforeTtl()
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
     co_await resetProgramServer(m_context);
     ProgramRun crashed(m_context, m_plan);
-    const bool isHeld = co_await crashed.killWhenHolding(m_key, false);
+    const bool isHeld = co_await crashed.killWhenHolding(m_key);
     if (!isHeld)
         co_return missedRunText(crashed.trace(), m_context.secrets);
 
@@ -299,14 +283,15 @@ Task<QString> KeyExamination::crashBeforeTtl()
 // Many tokens contain a time only to be unique, and most waiters only repeat their attempt.
 Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left, bool isPatient)
 {
-    const QByteArray aged = withMovedTimes(left.parts.value(0), TimeShift::Past);
+    const QByteArray aged = withMovedTimes(left.parts.value(0), longAgo);
     const bool canBeAged = left.type == "string" && aged != left.parts.value(0);
     if (mayHoldTime(left) && !canBeAged)
         co_return Takeover::Possible;
 
     co_await m_context.sandbox.skipTime();
+    const ProgramSandbox::ValueChange age = [&aged](const QByteArray&) { return aged; };
     if (canBeAged)
-        co_await m_context.sandbox.overwrite(m_key, aged);
+        co_await m_context.sandbox.changeValues(m_key, age);
 
     const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
     ProgramRun successor(m_context, m_plan);
@@ -376,7 +361,7 @@ Task<> KeyExamination::checkOutages()
     bool hasWorked = false;
     StepProxy::Failure failure = StepProxy::Failure::LostCommand;
     const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
-    const MissableSchedule schedule = [this, &failure, &hasWorked](bool) { return checkOutage(failure, hasWorked); };
+    const MissableSchedule schedule = [this, &failure, &hasWorked] { return checkOutage(failure, hasWorked); };
     for (int outage = 0; outage < 2 && !hasWorked; ++outage) {
         failure = outage == 0 ? StepProxy::Failure::LostCommand : StepProxy::Failure::ErrorReply;
 
@@ -465,7 +450,7 @@ void KeyExamination::convictOfOutage(
 
     // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});
-    if (m_hasOwner || !m_exclusion.refusal()->harm)
+    if (m_daemonRun.hold().isReleased() || !m_exclusion.refusal()->harm)
         m_checks.convict(ProgramCheck::AcquireError, Mistake::ErrorTakenForLock);
     else
         m_checks.remark(

@@ -3,6 +3,7 @@
 
 #include "lab/programs/keydaemonrun.h"
 #include "lab/programs/keyexclusion.h"
+#include "lab/programs/scheduleverdict.h"
 
 namespace lockscope {
 
@@ -12,8 +13,11 @@ public:
     /// `hold` and `twin` come from two undisturbed runs. All arguments outlive this object.
     KeyExamination(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin);
 
-    /// Call it once. If `suspects` is not empty, the schedules of other checks are left out where possible.
-    Task<> run(QByteArrayList suspects);
+    /// Call it once. To confirm failures, pass their checks and the failedPositions(); other runs are then left out.
+    Task<> run(QByteArrayList suspects, SchedulePositions positions);
+    [[nodiscard]] const SchedulePositions& failedPositions() const { return m_failedPositions; }
+    /// Whether a refused run omitted a line of the holders, or one of their writes to another key.
+    [[nodiscard]] bool showsProtectedWork() const;
     /// Empty unless the key is a lock.
     [[nodiscard]] std::optional<ProgramLock> lock() const;
     [[nodiscard]] const QList<LockCheck>& checks() const { return m_checks.results(); }
@@ -23,9 +27,6 @@ public:
     [[nodiscard]] const QString& ownerAdvice() const { return m_ownerAdvice; }
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
-    /// Whether a run wrote the key after its expiry, but the key does not guard the printed work. run() then ends
-    /// early, and the key has to be examined again as one of ProgramTrace::markers.
-    [[nodiscard]] bool isNewMarker() const;
     [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_exclusion.rival().lines; }
     /// Whether further runs would be useless, because undisturbed runs no longer do the work.
     [[nodiscard]] bool hasRunOutOfWork() const { return m_exclusion.hasRunOutOfWork(); }
@@ -40,11 +41,11 @@ private:
 
     void noteSharedOwner();
     void noteRejections();
-    void judgeRefusedAttempt();
-    /// `suspects` as for run().
-    Task<> checkLateWrites(QByteArrayList suspects);
-    /// Leaves out the writes that have one of `testedShapes`, and adds the shapes of the others.
-    Task<> examineWrites(const ProgramHold& hold, QByteArrayList suspects, QSet<QByteArray>& testedShapes);
+    /// A confirmation runs only `positions`.
+    Task<> runSchedule(ScheduleVerdict& verdict, SchedulePositions positions, bool isConfirmation);
+    /// For a run that was refused at `attempt`, and that the lab may have had to end.
+    void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
+    void noteUnseenWrites();
 
     // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
@@ -64,13 +65,15 @@ private:
     const ProgramHold& m_hold;
     const ProgramHold& m_twin;
     const ProgramKey m_key;
-    const bool m_hasOwner;
     const ProgramWork m_work;
     const ProgramPlan m_plan;
     ProgramChecks m_checks;
+    const KeyUnderTest m_shared;
     KeyExclusion m_exclusion;
     KeyDaemonRun m_daemonRun;
     QString m_ownerAdvice;
+    std::optional<std::chrono::seconds> m_waiterDuration; ///< as in ProgramLock
+    SchedulePositions m_failedPositions;
 };
 
 } // namespace lockscope

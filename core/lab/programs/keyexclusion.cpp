@@ -10,25 +10,6 @@
 
 namespace lockscope {
 
-SnapshotKey withLastingTtl(SnapshotKey key)
-{
-    if (key.ttlMs >= 0)
-        key.ttlMs = std::max<qint64>(key.ttlMs, Milliseconds(lastingLease).count());
-    return key;
-}
-
-KeyExclusion::KeyExclusion(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin,
-    const ProgramWork& work, const ProgramPlan& plan, ProgramChecks& checks)
-    : m_context(context)
-    , m_hold(hold)
-    , m_twin(twin)
-    , m_key(hold.key)
-    , m_work(work)
-    , m_plan(plan)
-    , m_checks(checks)
-{
-}
-
 // An attempt that begins with a key of its own run never recurs.
 bool KeyExclusion::isRequired() const
 {
@@ -36,16 +17,10 @@ bool KeyExclusion::isRequired() const
         && (m_isLock || (m_hold.mayBeLock() && m_hold.attemptShape() == m_twin.attemptShape()));
 }
 
-// A refused run has to meet a deadline that does not pass while the run waits.
-bool KeyExclusion::mayHaveDeadline() const
-{
-    return !m_hold.ttl() && !m_hold.ownWrites().isEmpty() && hasOwner(m_hold, m_twin);
-}
-
 Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
 {
     ProgramTrace trace;
-    const MissableSchedule schedule = [this, &placements, &trace](bool) { return tryAgainst(placements, trace); };
+    const MissableSchedule schedule = [this, &placements, &trace] { return tryAgainst(placements, trace); };
     co_await repeatMissedRuns(m_checks, ProgramCheck::Exclusion, isRequired(), schedule);
     co_return trace;
 }
@@ -63,12 +38,15 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
 
         const QList<SnapshotKey> due = placements.take(rival.step().shape);
         for (const SnapshotKey& held : due) {
-            isPlaced = isPlaced || held.name == m_key.name;
-            hasMetLock = hasMetLock || isPlaced || !isBrokerMutex(ProgramKey { held.database, held.name });
+            hasMetLock = hasMetLock || !isBrokerMutex(ProgramKey { held.database, held.name });
             co_await m_context.sandbox.restore(held);
-            if (held.name == m_key.name && mayHaveDeadline())
-                co_await m_context.sandbox.moveTimes(m_key, TimeShift::Future);
-            co_await m_context.trial.sleep(lateWriteDelay);
+        }
+
+        // With a lasting lease, a waiter shows what it does when it gives up.
+        if (!isPlaced && rival.step().shape == m_hold.attemptShape()) {
+            const Milliseconds lease = m_work.isKnown() ? lastingLease : std::chrono::seconds(0);
+            co_await m_otherHolder.place(OtherHolder::Meeting::FirstAttempt, lease);
+            isPlaced = true;
         }
 
         co_await rival.pass();
@@ -78,36 +56,18 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
         }
     }
     trace = rival.trace();
-    co_return hasMetLock ? QString() : missedRunText(trace, m_context.secrets);
-}
-
-Task<QString> KeyExclusion::takeHoldersValue()
-{
-    co_await resetProgramServer(m_context);
-    ProgramRun holder(m_context, m_plan);
-    const bool hasTtl = m_hold.ttl().has_value();
-    const bool isHeld = co_await holder.killWhenHolding(m_key, hasTtl);
-    if (!isHeld)
-        co_return missedRunText(holder.trace(), m_context.secrets);
-
-    m_held = *holder.step().stateAfter(m_key);
-    co_return QString();
+    co_return isPlaced || hasMetLock ? QString() : missedRunText(trace, m_context.secrets);
 }
 
 // The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
 // read beforehand would make it skip work like a lock.
 Task<> KeyExclusion::provokeRefusal()
 {
-    const MissableSchedule schedule = [this](bool) { return takeHoldersValue(); };
-    const bool isHeld = co_await repeatMissedRuns(m_checks, ProgramCheck::Exclusion, isRequired(), schedule);
-    if (!isHeld)
-        co_return;
+    m_rival = co_await runAgainst(Placements());
 
-    if (m_work.isKnown())
-        m_held = withLastingTtl(m_held);
-    Placements placements;
-    placements[m_hold.attemptShape()].append(m_held);
-    m_rival = co_await runAgainst(placements);
+    // A run that missed the holder's deadline or heartbeat in another key may have found the lock stale.
+    if (m_otherHolder.learnCompanions(m_rival))
+        m_rival = co_await runAgainst(Placements());
     m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
 }
 
@@ -136,10 +96,11 @@ Task<> KeyExclusion::checkExclusion()
     const WorkSighting sighting = m_work.afterRefusal(m_rival, m_refusal->attempt);
     const bool isAbsent = sighting.kind == WorkSighting::Kind::Absent;
     m_stopsWork = isAbsent && !m_refusal->hasTakenOver;
-    if (!isAtomic) {
-        co_await checkRace();
-    } else if (m_stopsWork) {
+    if (m_stopsWork) {
         co_await confirmStoppedWork();
+    } else if (!isAtomic) {
+        m_checks.skip(ProgramCheck::Exclusion,
+            StressText::tr("The program reads this key and then sets it, but the key may be a cache."));
     } else if (!isAbsent && mayIgnoreRefusal()) {
         co_await checkIgnoredRefusal();
     } else if (sighting.lacksExcuse() && !m_hold.isReleased() && !m_refusal->hasSkippedWork()) {
@@ -220,9 +181,7 @@ Task<bool> KeyExclusion::isDecidedByPrivateServer()
     if (!areFree)
         co_return false;
 
-    Placements placements;
-    placements[m_hold.attemptShape()].append(m_held);
-    const ProgramTrace trace = co_await runAgainst(placements);
+    const ProgramTrace trace = co_await runAgainst(Placements());
     const std::optional<ProgramRefusal> refusal = ProgramRefusal::of(trace, m_hold, m_twin);
     if (!refusal)
         co_return false;
@@ -260,12 +219,11 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     ProgramTrace trace = m_rival;
     if (m_context.createdKeys.size() > 1) {
         Placements placements;
-        placements[m_hold.attemptShape()].append(m_held);
         const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys);
         for (const ProgramKey& key : keys) {
             const ProgramHold other = ProgramHold::of(m_context.first, key);
             if (key != m_key && !isProgramCounter(m_context.first, key))
-                placements[other.attemptShape()].append(withLastingTtl(other.token()));
+                placements[other.attemptShape()].append(withTtlOfAtLeast(other.token(), lastingLease));
         }
         trace = co_await runAgainst(placements);
     }
@@ -274,10 +232,7 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     const WorkSighting sighting = refusal ? m_work.afterRefusal(trace, refusal->attempt) : WorkSighting();
     if (sighting.kind == WorkSighting::Kind::Done) {
         m_isLock = true;
-        m_checks.noteAcquisition(programA, m_hold.acquisition);
-        m_checks.noteRefusal(programB, refusal->attempt);
-        notePrintedWork(programB, sighting);
-        m_checks.convict(check, Mistake::IgnoresRefusal);
+        convictOfWork(refusal->attempt, sighting);
     } else if (m_refusal->hasSkippedWork()) {
         m_checks.pass(check);
     } else {
@@ -299,35 +254,12 @@ void KeyExclusion::judgeUnreleasedKey(const WorkSighting& sighting)
         m_checks.skip(ProgramCheck::Exclusion, reason);
 }
 
-// A rival's value stops the work if it precedes the read. Here it arrives between the read and the write.
-Task<> KeyExclusion::checkRace()
+void KeyExclusion::convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting)
 {
-    constexpr ProgramCheck check = ProgramCheck::Exclusion;
-    if (!m_stopsWork) {
-        m_checks.skip(
-            check, StressText::tr("The program reads this key and then sets it, but the key may be a cache."));
-        co_return;
-    }
-
-    Placements placements;
-    placements[m_hold.acquisition.shape].append(m_held);
-    const ProgramTrace trace = co_await runAgainst(placements);
-    const auto read = std::ranges::find(trace.steps, m_hold.attemptShape(), &ProgramStep::shape);
-    const auto write = std::ranges::find(trace.steps, m_hold.acquisition.shape, &ProgramStep::shape);
-    const bool overwrites
-        = read < write && write != trace.steps.end() && write->stateBefore(m_key) && write->hasWritten();
-    const WorkSighting sighting = overwrites ? m_work.after(trace, write->sentAt()) : WorkSighting();
-    if (sighting.kind != WorkSighting::Kind::Done) {
-        skipUnprovenWork(check, sighting);
-        co_return;
-    }
-
-    m_isLock = true;
-    m_checks.noteCommands(programA, StressText::tr("%1 finds the lock free."), ProgramSteps(1, *read));
-    m_checks.noteAcquisition(programB, m_hold.acquisition);
-    m_checks.noteCommands(programA, StressText::tr("%1 overwrites the lock."), ProgramSteps(1, *write));
-    notePrintedWork(programA, sighting);
-    m_checks.convict(check, Mistake::AcquisitionNotAtomic);
+    m_checks.noteAcquisition(programA, m_hold.acquisition);
+    m_checks.noteRefusal(programB, attempt);
+    notePrintedWork(programB, sighting);
+    m_checks.convict(ProgramCheck::Exclusion, Mistake::IgnoresRefusal);
 }
 
 void KeyExclusion::notePrintedWork(int client, const WorkSighting& sighting)

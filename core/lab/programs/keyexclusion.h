@@ -1,26 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programchecks.h"
-#include "lab/programs/programrun.h"
-#include "lab/programs/programwork.h"
+#include "lab/programs/otherholder.h"
 
 namespace lockscope {
 
 inline constexpr int programA = 0;
 inline constexpr int programB = 1;
-/// Separates the expiry times that two runs set by more than a snapshot's tolerance.
-inline constexpr Milliseconds lateWriteDelay { 25 };
-
-/// As if the holder kept renewing its lock, so that a waiter shows what it does when it gives up.
-[[nodiscard]] SnapshotKey withLastingTtl(SnapshotKey key);
 
 /// The schedules that decide whether a key is a lock, and whether that lock excludes other runs. One thread.
-class KeyExclusion {
+class KeyExclusion : private KeyUnderTest {
 public:
-    /// The results go to `checks`. All arguments outlive this object.
-    KeyExclusion(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramWork& work,
-        const ProgramPlan& plan, ProgramChecks& checks);
+    explicit KeyExclusion(const KeyUnderTest& key)
+        : KeyUnderTest(key)
+        , m_otherHolder(key)
+    {
+    }
 
     /// Call it once, and first.
     Task<> checkExclusion();
@@ -35,6 +30,8 @@ public:
     Task<bool> isDecidedByPrivateServer();
 
     void notePrintedWork(int client, const WorkSighting& sighting);
+    /// Fails exclusion for a run that printed the work after its `attempt` had met the other holder.
+    void convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting);
     /// Work without an excuse blocks the check, so that the test cannot pass.
     void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
 
@@ -45,22 +42,21 @@ public:
     /// Not empty if the key is a lock.
     [[nodiscard]] const std::optional<ProgramRefusal>& refusal() const { return m_refusal; }
     [[nodiscard]] const ProgramTrace& rival() const { return m_rival; }
+    [[nodiscard]] OtherHolder& otherHolder() { return m_otherHolder; }
     /// Whether the refused run omitted the printed work.
     [[nodiscard]] bool stopsWork() const { return m_stopsWork; }
     [[nodiscard]] bool needsWork() const { return m_needsWork; }
     [[nodiscard]] bool hasRunOutOfWork() const { return m_hasRunOutOfWork; }
 
 private:
-    /// The values that a run meets, by the shape of the step that they precede.
+    /// The other keys that a run meets, by the shape of the step that they precede.
     using Placements = QHash<QByteArray, QList<SnapshotKey>>;
 
     /// Whether a run that misses the key is repeated, and finally prevents a pass.
     [[nodiscard]] bool isRequired() const;
-    [[nodiscard]] bool mayHaveDeadline() const;
     Task<ProgramTrace> runAgainst(Placements placements);
-    // These two return what repeatMissedRuns() expects.
+    /// Returns what repeatMissedRuns() expects.
     Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);
-    Task<QString> takeHoldersValue();
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     Task<> provokeRefusal();
@@ -68,17 +64,9 @@ private:
     [[nodiscard]] bool mayIgnoreRefusal() const;
     Task<> checkIgnoredRefusal();
     void judgeUnreleasedKey(const WorkSighting& sighting);
-    Task<> checkRace();
     void judgeExclusionByWrites();
 
-    ProgramContext& m_context;
-    const ProgramHold& m_hold;
-    const ProgramHold& m_twin;
-    const ProgramKey m_key;
-    const ProgramWork& m_work;
-    const ProgramPlan& m_plan;
-    ProgramChecks& m_checks;
-    SnapshotKey m_held; ///< what the refused run met
+    OtherHolder m_otherHolder;
     ProgramTrace m_rival;
     std::optional<ProgramRefusal> m_refusal;
     bool m_isLock = false;

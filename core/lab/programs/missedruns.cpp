@@ -33,19 +33,23 @@ QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets)
     return text;
 }
 
+QString missedCheckText(const ProgramChecks& checks, ProgramCheck check, const QString& cause)
+{
+    return StressText::tr("The check %1 could not run, because the program missed its commands on %2 in %3 tries. %4")
+        .arg(ProgramChecks::nameOf(check), checks.keyText(), QString::number(triesOfMissedRun), cause);
+}
+
 Task<bool> repeatMissedRuns(ProgramChecks& checks, ProgramCheck check, bool isRequired, MissableSchedule schedule)
 {
     QString cause;
     for (int tries = 0; tries < (isRequired ? triesOfMissedRun : 1); ++tries) {
-        cause = co_await schedule(tries > 0);
+        cause = co_await schedule();
         if (cause.isEmpty())
             co_return true;
     }
 
     if (isRequired)
-        checks.block(check,
-            StressText::tr("The check %1 could not run, because the program missed its commands on %2 in %3 tries. %4")
-                .arg(ProgramChecks::nameOf(check), checks.keyText(), QString::number(triesOfMissedRun), cause));
+        checks.block(check, missedCheckText(checks, check, cause));
     else
         checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
     co_return false;

@@ -15,10 +15,12 @@ namespace lockscope {
 inline constexpr int triesOfMissedRun = 3;
 
 /// Returns the missedRunText() of a run that missed what the schedule needs, or else an empty text.
-using MissableSchedule = std::function<Task<QString>(bool isRepeat)>;
+using MissableSchedule = std::function<Task<QString>()>;
 
 /// How such a run ended. Translated, and never empty.
 [[nodiscard]] QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets);
+/// Why the check is undecided after every try has missed. Translated.
+[[nodiscard]] QString missedCheckText(const ProgramChecks& checks, ProgramCheck check, const QString& cause);
 
 /// Runs `schedule` until it misses nothing, and returns whether that happened. Otherwise it blocks `check`. Unless
 /// `isRequired`, there is one try, and the check is only skipped. `checks` outlives the task.

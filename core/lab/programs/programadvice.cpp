@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programadvice.h"
 
-#include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
@@ -17,7 +16,6 @@ namespace {
 constexpr qsizetype lastCommandsShown = 5;
 constexpr qsizetype lastCommandWords = 12;
 constexpr qsizetype holderLinesShown = 10;
-constexpr int advisedKeyCharacters = 80;
 
 bool isVainAttempt(const ProgramStep& step)
 {
@@ -113,7 +111,7 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
             if (i == 1 && isScriptCall(words.first()))
                 parts += u'"' + secrets.shown(QString::fromUtf8(scriptSourceIn(trace, words[i]).simplified())) + u'"';
             else if (i == 0 || step.keys.contains(words[i]) || word.contains(harmless))
-                parts += displayText(secrets.masked(word).toUtf8(), advisedKeyCharacters);
+                parts += programKeyText(secrets.masked(word).toUtf8());
             else
                 parts += QStringLiteral("<value>");
         }
@@ -151,14 +149,14 @@ QString missingLockText(const ProgramTrace& trace)
     if (attempt)
         return StressText::tr(
             "The program never acquires %1, even on an empty server. Check its command and the reply.")
-            .arg(displayText(attempt->keys.first(), advisedKeyCharacters));
+            .arg(programKeyText(attempt->keys.first()));
     return StressText::tr(
         "The private server received commands, but the program acquired no lock there, so it was not run again.");
 }
 
 QString unseenLockText(const UnseenLock& lock)
 {
-    const QString key = displayText(lock.key.name, advisedKeyCharacters);
+    const QString key = programKeyText(lock.key.name);
     if (lock.kind == UnseenLock::Kind::PlainSet)
         return StressText::tr(
             "The program writes %1 with a plain SET, which never refuses a second run. If this key is "
@@ -193,8 +191,7 @@ QString unsharedKeysText(const ProgramTrace& second)
 
 QString unsharedKeyText(const ProgramKey& key)
 {
-    return StressText::tr("Only one run acquired %1, so the runs never compete for it.")
-               .arg(displayText(key.name, advisedKeyCharacters))
+    return StressText::tr("Only one run acquired %1, so the runs never compete for it.").arg(programKeyText(key.name))
         + u' ' + sameJobAdviceText();
 }
 
@@ -209,7 +206,7 @@ QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config)
             StressText::tr("If the value names the lock's owner, vary it: send a different owner in each run, for "
                            "example with $$ in “Request”."));
     return StressText::tr("Every run writes the same value to %1, so a second run may count as the same holder.")
-               .arg(displayText(key.name, advisedKeyCharacters))
+               .arg(programKeyText(key.name))
         + u' ' + advice;
 }
 
@@ -242,7 +239,7 @@ QString shortenedHoldText(
 {
     constexpr int signaledExit = 128;
     const ProgramHold hold = ProgramHold::of(trace, key);
-    const QString name = displayText(key.name, advisedKeyCharacters);
+    const QString name = programKeyText(key.name);
 
     const auto isOverLimit
         = [](const ProgramStep& step) { return !step.hasSucceeded() && step.reply().contains("OOM "); };

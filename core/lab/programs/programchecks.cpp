@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programchecks.h"
 
-#include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
@@ -106,12 +105,6 @@ bool ProgramChecks::adviseIfUndecided(ProgramCheck check, const QString& advice)
     return true;
 }
 
-QString ProgramChecks::keyText() const
-{
-    constexpr int keyCharacters = 80;
-    return displayText(m_key, keyCharacters);
-}
-
 QString ProgramChecks::nameOf(ProgramCheck check)
 {
     return QString::fromLatin1(programCheckNames.at(size_t(check)).name);
@@ -132,13 +125,18 @@ void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeTex
         *earlier = worstChecksFirst({ *earlier, added }).constFirst();
 }
 
-void ProgramChecks::noteCommands(int client, const QString& text, const ProgramSteps& steps, CheckStep::Hold hold)
+QString ProgramChecks::commandsText(const ProgramSteps& steps) const
 {
     std::vector<std::shared_ptr<ProxiedCommand>> commands;
     for (const ProgramStep& step : steps)
         commands.insert(commands.end(), step.commands.begin(), step.commands.end());
-    m_steps.append({ CheckStep::Kind::Operation, client, text.arg(checkClientName(client)),
-        proxiedCommandsText(commands, m_key, m_ttl.value_or(Milliseconds::max())), hold });
+    return proxiedCommandsText(commands, m_key, m_ttl.value_or(Milliseconds::max()));
+}
+
+void ProgramChecks::noteCommands(int client, const QString& text, const ProgramSteps& steps, CheckStep::Hold hold)
+{
+    m_steps.append(
+        { CheckStep::Kind::Operation, client, text.arg(checkClientName(client)), commandsText(steps), hold });
 }
 
 void ProgramChecks::noteAcquisition(int client, const ProgramStep& step)

@@ -58,8 +58,10 @@ public:
     [[nodiscard]] const QList<LockCheck>& results() const { return m_results; }
     /// The first reason that block() was given; usually empty.
     [[nodiscard]] const QString& obstacle() const { return m_obstacle; }
+    /// The commands and replies of `steps`, with placeholders for the key and the tokens.
+    [[nodiscard]] QString commandsText(const ProgramSteps& steps) const;
     /// The key, fit for display.
-    [[nodiscard]] QString keyText() const;
+    [[nodiscard]] QString keyText() const { return programKeyText(m_key); }
     [[nodiscard]] static QString nameOf(ProgramCheck check);
 
 private:

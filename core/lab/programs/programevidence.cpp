@@ -182,35 +182,6 @@ bool isValueOfEveryRun(const ProgramRefusal& refusal, const ProgramSteps& steps,
     return false;
 }
 
-// The holder was killed, so a run that examines the lock may rightly find it stale.
-void findRefusalHarm(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
-{
-    const ProgramKey& key = hold.key;
-    bool hasRead = false;
-    for (const ProgramStep& step : steps) {
-        const LockHarm harm = step.harmTo(key);
-        if (harm != LockHarm::None && harm != LockHarm::Unknown) {
-            refusal.harm = step;
-            break;
-        }
-        const bool returnsValue = step.reply().startsWith('$') && !step.reply().startsWith("$-1");
-        hasRead = hasRead || returnsValue || (!step.keys.isEmpty() && !step.hasWriteCommand);
-    }
-    if (!refusal.harm)
-        return;
-
-    const ProgramStep& harm = *refusal.harm;
-    const bool isUnconditional = harm.blindlyWritten.contains(key.name) && !hasRead;
-    const bool isHoldersCode = harm.shape == hold.acquisition.shape || stepsByShape(hold.steps).contains(harm.shape);
-    const bool takesOver = refusal.hasTakenOver;
-    const bool hasOutwaitedTtl = hold.ttl() && harm.sentAt() - refusal.attempt.sentAt() >= *hold.ttl();
-    const bool mayBeDebounce = harm.stateAfter(key) && hold.ownWrites().isEmpty() && !hold.isReleased();
-    const bool mayBeRepair = harm.stateBefore(key)->ttlMs < 0 && (harm.stateAfter(key) || hasRead || takesOver);
-    const bool mayBeNoteToHolder = harm.harmTo(key) == LockHarm::Overwritten && !isHoldersCode;
-    refusal.isHarmProven = !mayBeRepair && !mayBeNoteToHolder && !mayBeDebounce && !hasOutwaitedTtl
-        && (isUnconditional || (isHoldersCode && !takesOver && !hold.hasDerivedToken()));
-}
-
 // Redlock clients send their release after a refusal too, so a refused run omits nothing.
 bool isReleasedByUniqueToken(const ProgramHold& hold, const ProgramHold& twin)
 {
@@ -219,7 +190,11 @@ bool isReleasedByUniqueToken(const ProgramHold& hold, const ProgramHold& twin)
     const ProgramStep& release = hold.steps.last();
     const QByteArrayList words = release.words();
     const auto isToken = [&](const QByteArray& part) {
-        return words.contains(part) && !release.keys.contains(part) && !twin.token().parts.contains(part);
+        const QByteArray token = hold.token().type == "zset" ? part.left(part.lastIndexOf(' ')) : part;
+        const auto isShared
+            = [&](const QByteArray& other) { return other == part || other.startsWith(QByteArray(token + ' ')); };
+        return words.contains(token) && !release.keys.contains(token)
+            && std::ranges::none_of(twin.token().parts, isShared);
     };
     const bool compares = isScriptCall(release.name()) || (release.mayCompare && release.name().startsWith("DEL"));
     return compares && std::ranges::any_of(hold.token().parts, isToken);
@@ -265,48 +240,22 @@ const QRegularExpression& unixTimePattern()
     return time;
 }
 
-/// The value as a number. In a key without a TTL, a Unix time may also be part of a token.
-std::optional<double> deadlineInValue(const SnapshotKey& key)
+double latestTimeInValue(const SnapshotKey& key)
 {
-    bool isNumber = false;
-    double deadline = key.parts.value(0).toDouble(&isNumber);
-    if (!isNumber && key.ttlMs < 0)
-        deadline = unixTimePattern().match(lockValueText(key)).captured().toDouble(&isNumber);
-    return isNumber && key.type == "string" ? std::optional(deadline) : std::nullopt;
+    double latest = 0;
+    for (const QRegularExpressionMatch& time : unixTimePattern().globalMatch(lockValueText(key)))
+        latest = std::max(latest, time.captured().toDouble());
+    return latest;
 }
 
+/// Also true if the deadline is zeroed or removed. A write that adds words may store the result of the work instead.
 bool lowersDeadlineInValue(const SnapshotKey& before, const SnapshotKey& after)
 {
-    const std::optional<double> deadline = deadlineInValue(after);
-    return deadline && mayHoldTime(before) && deadline < deadlineInValue(before);
-}
-
-bool holdsTimeAfter(const SnapshotKey& key, SteadyTime moment)
-{
-    constexpr qsizetype digitsOfSeconds = 10;
-    const auto age = std::chrono::duration_cast<Milliseconds>(steadyNow() - moment);
-    const qint64 seconds = QDateTime::currentDateTimeUtc().addMSecs(-age.count()).toSecsSinceEpoch();
-    for (const QRegularExpressionMatch& time : unixTimePattern().globalMatch(lockValueText(key))) {
-        if (time.capturedView().left(digitsOfSeconds).toLongLong() > seconds)
-            return true;
-    }
-    return false;
-}
-
-/// Whether the step, which changes the key, zeroes or removes the deadline of a key without a TTL. A write that adds
-/// words to the value may store the result of the work instead.
-bool clearsDeadlineInValue(const ProgramStep& step, const ProgramKey& key)
-{
     static const QRegularExpression separator(QStringLiteral("[^[:alpha:]]+"));
-    const SnapshotKey& before = *step.stateBefore(key);
-    const SnapshotKey& after = *step.stateAfter(key);
-    if (before.ttlMs >= 0 || after.ttlMs >= 0 || !mayHoldTime(before))
-        return false;
-
     const QString held = lockValueText(before);
     const auto isOld = [&held](const QString& word) { return held.contains(word); };
     const bool addsNoWords = std::ranges::all_of(lockValueText(after).split(separator), isOld);
-    return addsNoWords && holdsTimeAfter(before, step.sentAt()) && !holdsTimeAfter(after, step.sentAt());
+    return addsNoWords && mayHoldTime(before) && latestTimeInValue(after) < latestTimeInValue(before);
 }
 
 /// Cuts the hold after a write that shortens its lease, unless a later write prolongs the lease again.
@@ -322,8 +271,8 @@ void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
         const SnapshotKey& before = *step.stateBefore(hold.key);
         const SnapshotKey& after = *step.stateAfter(hold.key);
         const bool setsTtl = before.ttlMs < 0 && after.ttlMs >= 0;
-        const bool isSooner = (setsTtl && (lease < 0 || after.expiresAtMs < lease))
-            || lowersDeadlineInValue(before, after) || clearsDeadlineInValue(step, hold.key);
+        const bool isSooner
+            = (setsTtl && (lease < 0 || after.expiresAtMs < lease)) || lowersDeadlineInValue(before, after);
         if (step.shortens(hold.key) || (isSooner && followsWorkOfHold(trace, hold, step)))
             release = i;
         else if (before.expiresAtMs != after.expiresAtMs)
@@ -337,70 +286,16 @@ void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
     }
 }
 
-/// Whether a step that has had no visible effect is spelled like a renewal.
-bool isSpelledAsRenewal(const ProgramStep& step, const ProgramHold& hold)
+/// Extends a hold whose key has expired to the first deletion among the `later` steps, if there is one.
+void appendLateRelease(ProgramHold& hold, const ProgramSteps& later)
 {
-    const QByteArray& name = hold.key.name;
-    return step.names(hold.key) && step.mayRenew.contains(name) && !step.mayDelete.contains(name)
-        && step.shape != hold.acquisition.shape;
-}
-
-/// Extends a hold whose key has expired to its last release or renewal among the `later` steps. A run that has not
-/// released the lock may acquire it again on the way.
-void appendLateWrites(ProgramHold& hold, const ProgramTrace& trace, const ProgramSteps& later)
-{
-    ProgramHold shortened = hold;
-    findShorteningRelease(shortened, trace);
-
-    bool isReleased = shortened.isReleased();
-    qsizetype length = hold.steps.size();
-    for (const ProgramStep& step : later) {
-        if (isReleased && step.acquires(hold.key))
-            break;
-        hold.steps.append(step);
-        if (step.releases(hold.key))
-            return;
-
-        const bool isRelease = step.releasesInVain(hold.key);
-        const bool isLate = step.misses(hold.key);
-        const bool hasTtl = step.changes(hold.key) && step.stateBefore(hold.key)->ttlMs >= 0;
-        const bool isRenewal = !isReleased && (hasTtl || (isLate && isSpelledAsRenewal(step, hold)));
-        if (isRelease || isRenewal) {
-            length = hold.steps.size();
-            hold.hasOutlivedTtl = hold.hasOutlivedTtl || isLate;
-        }
-        isReleased = isReleased || isRelease;
-    }
-    hold.steps.resize(length);
-}
-
-/// Whether the step writes a value that no longer names the holder, such as the result of the work.
-bool replacesToken(const ProgramStep& step, const ProgramHold& hold)
-{
-    const SnapshotKey* const written = step.stateAfter(hold.key);
-    if (!written)
-        return step.name() == "SET" && !step.words().contains(hold.token().parts.value(0));
-
-    // Without a TTL, only a new deadline can renew the lock.
-    const bool hasNoTtl = written->ttlMs < 0 && hold.token().ttlMs < 0;
-    return hasNoTtl ? !hasSameOwnerName(*written, hold.token()) : written->parts != hold.token().parts;
-}
-
-/// When the key was released or first expired; SteadyTime::max() if neither happens.
-SteadyTime endOfFirstLease(const ProgramHold& hold)
-{
-    const ProgramStep* lastWrite = &hold.acquisition;
-    for (const ProgramStep& step : hold.steps) {
-        if (step.misses(hold.key))
-            break;
-        if (step.changes(hold.key))
-            lastWrite = &step;
-    }
-
-    const SnapshotKey* const left = lastWrite->stateAfter(hold.key);
-    if (!left || left->ttlMs < 0)
-        return hold.releasedAt();
-    return std::min(hold.releasedAt(), SteadyTime(lastWrite->sentAt() + Milliseconds(left->ttlMs)));
+    const auto write
+        = std::ranges::find_if(later, [&hold](const ProgramStep& step) { return step.mayWrite(hold.key); });
+    const auto release = std::find_if(write, later.end(),
+        [&hold](const ProgramStep& step) { return step.releases(hold.key) || step.releasesInVain(hold.key); });
+    hold.hasOutlivedTtl = write != later.end() && write->shape != hold.acquisition.shape;
+    if (hold.hasOutlivedTtl && release != later.end())
+        hold.steps += ProgramSteps(later.begin(), release + 1);
 }
 
 } // namespace
@@ -424,7 +319,7 @@ QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
         for (const QByteArray& name : step.keys) {
             const ProgramKey key { step.database, name };
             const bool deletes = step.releases(key) || (acquired.contains(key) && step.releasesInVain(key));
-            if (step.acquires(key) && !markers.contains(key))
+            if (step.acquires(key))
                 acquired.insert(key);
             else if (deletes && !deletions.contains(key))
                 deletions.insert(key, step.sentAt());
@@ -444,27 +339,27 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     if (first == trace.steps.end())
         first = std::ranges::find_if(trace.steps, acquires);
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
-    hold.signaledAt = trace.signaledAt;
     for (const ProgramStep& step : trace.steps)
         hold.shapesOfRun.insert(step.shape);
 
-    for (auto step = first + 1; step != trace.steps.end(); ++step) {
-        if (step->misses(key)) {
-            hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
-            if (!trace.markers.contains(key))
-                appendLateWrites(hold, trace, ProgramSteps(step, trace.steps.end()));
-            break;
-        }
+    auto step = first + 1;
+    for (; step != trace.steps.end() && !step->misses(key); ++step) {
         hold.steps.append(*step);
         if (step->releases(key))
-            break;
+            return hold;
     }
 
-    const bool isDeleted
-        = !hold.steps.isEmpty() && (hold.steps.constLast().releases(key) || hold.steps.constLast().releasesInVain(key));
-    if (!isDeleted)
-        findShorteningRelease(hold, trace);
+    findShorteningRelease(hold, trace);
+    if (!hold.isReleased())
+        appendLateRelease(hold, ProgramSteps(step, trace.steps.end()));
     return hold;
+}
+
+SnapshotKey ProgramHold::heldState() const
+{
+    const auto setter = std::ranges::find_if(
+        steps, [this](const ProgramStep& step) { return step.stateAfter(key) && step.stateAfter(key)->ttlMs >= 0; });
+    return token().ttlMs < 0 && ttl() ? *setter->stateAfter(key) : token();
 }
 
 bool ProgramHold::isReleased() const
@@ -498,11 +393,6 @@ bool ProgramHold::mayBeLock() const
 bool ProgramHold::overlaps(const ProgramHold& other) const
 {
     return acquisition.sentAt() <= other.releasedAt() && other.acquisition.sentAt() <= releasedAt();
-}
-
-bool ProgramHold::encloses(const ProgramHold& inner) const
-{
-    return acquisition.sentAt() < inner.acquisition.sentAt() && endOfFirstLease(inner) < endOfFirstLease(*this);
 }
 
 bool ProgramHold::hasCheckedRelease() const
@@ -581,56 +471,6 @@ std::optional<Milliseconds> ProgramHold::ttl() const
     return left;
 }
 
-bool ProgramHold::isOwnWrite(const ProgramStep& step) const
-{
-    if (step.misses(key))
-        return step.releasesInVain(key) || isSpelledAsRenewal(step, *this);
-
-    const SnapshotKey* const held = step.stateBefore(key);
-    if (!held || held->ttlMs >= 0)
-        return step.changes(key);
-
-    // A renewal may write the deadline that the key already has, if that is in whole seconds. The first TTL of a key
-    // completes its acquisition.
-    const bool writes = step.changes(key) || isSpelledAsRenewal(step, *this);
-    return writes && mayHoldTime(*held) && !ttl();
-}
-
-QList<qsizetype> ProgramHold::ownWrites() const
-{
-    QList<qsizetype> found;
-    QSet<QByteArray> shapes;
-    for (qsizetype i = 0; i < steps.size(); ++i) {
-        const ProgramStep& step = steps[i];
-        const bool isNew = !shapes.contains(step.shape) || (isRelease(i) && !step.misses(key));
-        if (isNew && isOwnWrite(step)) {
-            shapes.insert(step.shape);
-            found.append(i);
-        }
-    }
-    return found;
-}
-
-bool ProgramHold::hasDerivedToken() const
-{
-    QSet<qint64> counts;
-    for (const ProgramStep& step : earlier) {
-        if (!step.shape.contains("INCR") && !isScriptCall(step.name()))
-            continue;
-        const QStringList numbers = digitRunsIn(QString::fromLatin1(step.reply()));
-        for (const QString& number : numbers)
-            counts.insert(number.toLongLong());
-    }
-
-    // A script may count in a second key, and write the count as the token.
-    const bool mayCountInScript
-        = acquisition.mayCompare && acquisition.keys.size() > 1 && !acquisition.words().contains(token().parts.first());
-    const QStringList numbers = digitRunsIn(lockValueText(token()));
-    const auto isCount
-        = [&](const QString& number) { return mayCountInScript || counts.contains(number.toLongLong()); };
-    return mayHoldTime(token()) || std::ranges::any_of(numbers, isCount);
-}
-
 QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramKey& key)
 {
     const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
@@ -693,13 +533,12 @@ bool mayHoldTime(const SnapshotKey& key)
     });
 }
 
-QByteArray withMovedTimes(const QByteArray& value, TimeShift shift)
+QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift)
 {
     constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
     static const QRegularExpression time(QStringLiteral(R"((?<!\d)(?:(20\d\d)[-/]?[01]\d[-/]?[0-3]\d|(\d{10})))"));
 
-    const int years = shift == TimeShift::Past ? -4 : 4; // keeps leap days
-    const qint64 offset = shift == TimeShift::Past ? -2 * yearSeconds : lastingLease.count();
+    const int years = shift < 0s ? -4 : (shift < lastingLease ? 0 : 4); // keeps leap days
 
     QByteArray moved = value;
     for (auto found = time.globalMatch(QString::fromLatin1(value)); found.hasNext();) {
@@ -708,9 +547,16 @@ QByteArray withMovedTimes(const QByteArray& value, TimeShift shift)
         if (match.hasCaptured(1))
             moved.replace(match.capturedStart(), 4, QByteArray::number(match.captured(1).toInt() + years));
         else if (qAbs(seconds - QDateTime::currentSecsSinceEpoch()) < yearSeconds)
-            moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds + offset));
+            moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds + shift.count()));
     }
     return moved;
+}
+
+SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl)
+{
+    if (key.ttlMs >= 0)
+        key.ttlMs = std::max<qint64>(key.ttlMs, ttl.count());
+    return key;
 }
 
 bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other)
@@ -733,29 +579,6 @@ bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTim
     };
     return hasPeriod(1min, u"yyyyMMddHHmm") || hasPeriod(1h, u"yyyyMMddHH") || hasPeriod(24h, u"yyyyMMdd")
         || hasPeriod(std::chrono::floor<std::chrono::seconds>(ttl), {});
-}
-
-bool hasOwner(const ProgramHold& hold, const ProgramHold& twin)
-{
-    if (hold.isReleased())
-        return true;
-
-    int renewals = 0;
-    for (const ProgramStep& step : hold.steps) {
-        const SnapshotKey* const held = step.stateBefore(hold.key);
-        const bool hasOnlyDeadline = held && held->ttlMs < 0 && mayHoldTime(*held);
-        const bool isUnseen = (step.misses(hold.key) || hasOnlyDeadline) && isSpelledAsRenewal(step, hold);
-        if (!step.changes(hold.key) && !isUnseen)
-            continue;
-        if (replacesToken(step, hold))
-            return false;
-        ++renewals;
-    }
-
-    // A timestamp differs between runs too, but it may only say when a cooldown began.
-    const bool renewsNamedDeadline = renewals > 0 && !hold.ttl() && !hasSameOwnerName(hold.token(), twin.token());
-    return hold.token().dump != twin.token().dump
-        && (renewals > 1 || renewsNamedDeadline || !mayHoldTime(hold.token()));
 }
 
 std::optional<ProgramRefusal> ProgramRefusal::of(
@@ -781,7 +604,11 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
     refusal.isReleasedByToken = isReleasedByUniqueToken(hold, twin);
     findRefusalWait(refusal, steps.mid(1), hold);
     findSkippedWrites(refusal, trace, hold, twin);
-    findRefusalHarm(refusal, steps, hold);
+    const auto harm = std::ranges::find_if(steps, [&hold](const ProgramStep& step) {
+        return step.harmToHolder(hold.key) != LockHarm::None && step.harmToHolder(hold.key) != LockHarm::Unknown;
+    });
+    if (harm != steps.end())
+        refusal.harm = *harm;
     refusal.hasSkippedVaryingWrite = skipsVaryingWrite(trace, hold, twin);
     refusal.isData = isRecordOfQueuedJob(hold) || isValueOfEveryRun(refusal, steps, hold);
     return refusal;

@@ -16,6 +16,8 @@ using ProgramSteps = QList<ProgramStep>;
 
 /// A lease that outlasts every run that waits for it.
 inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
+/// A shift of times after which every lock is stale.
+inline constexpr std::chrono::seconds longAgo = std::chrono::days(-732);
 
 /// One run of a program.
 struct ProgramTrace {
@@ -33,9 +35,6 @@ struct ProgramTrace {
     bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
     ProgramTokens tokens {};
     std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
-    /// Keys such as throttles, on which the exclusion of the work does not depend. A command that follows their expiry
-    /// is a cleanup, and neither a release nor a renewal.
-    QSet<ProgramKey> markers {};
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
@@ -60,12 +59,13 @@ struct ProgramHold {
     /// The last step ends the lease without shortening a TTL: it gives the key a TTL, or lowers a deadline in its
     /// value.
     bool isReleasedByNewExpiry = false;
-    std::optional<SteadyTime> signaledAt {}; ///< as in the trace
 
     /// `trace` must contain an acquisition of `key`.
     [[nodiscard]] static ProgramHold of(const ProgramTrace& trace, const ProgramKey& key);
 
     [[nodiscard]] const SnapshotKey& token() const { return *acquisition.stateAfter(key); }
+    /// The key once the acquisition is complete, with its first TTL if it gets one.
+    [[nodiscard]] SnapshotKey heldState() const;
     /// The step at which a rival has to meet the key: the acquisition, or its read or WATCH. A key that appears after
     /// WATCH aborts any transaction, which is no refusal.
     [[nodiscard]] QByteArray attemptShape() const;
@@ -73,15 +73,11 @@ struct ProgramHold {
     [[nodiscard]] bool isReleased() const;
     /// Also true for a write that removes the TTL before the release sets a shorter one.
     [[nodiscard]] bool isRelease(qsizetype step) const;
-    /// Whether the run sent the step after it had got SIGTERM.
-    [[nodiscard]] bool followsSignal(qsizetype step) const { return signaledAt && steps[step].sentAt() > *signaledAt; }
     /// Whether the key is released, named or created like a lock. Scripts and transactions also create plain data.
     [[nodiscard]] bool mayBeLock() const;
     /// SteadyTime::max() if the key was not released.
     [[nodiscard]] SteadyTime releasedAt() const { return isReleased() ? steps.last().sentAt() : SteadyTime::max(); }
     [[nodiscard]] bool overlaps(const ProgramHold& other) const;
-    /// Whether this key exists from before the acquisition of `inner` until its release or expiry.
-    [[nodiscard]] bool encloses(const ProgramHold& inner) const;
     /// Whether the release can compare the token, or directly follows a read of it.
     [[nodiscard]] bool hasCheckedRelease() const;
     /// Whether the run reads or edits the value for another purpose than the release.
@@ -92,13 +88,6 @@ struct ProgramHold {
     [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
     /// The TTL that was last set, rounded; empty if there was none.
     [[nodiscard]] std::optional<Milliseconds> ttl() const;
-    /// Whether the step is a release or a renewal that may reach the next holder: the key had a TTL, had expired, or
-    /// had only a time in its value. In the last case, a next holder exists only if runs take the lock over.
-    [[nodiscard]] bool isOwnWrite(const ProgramStep& step) const;
-    /// The indexes of those steps: the first renewal of each shape, and the release.
-    [[nodiscard]] QList<qsizetype> ownWrites() const;
-    /// Whether the token may contain a time or a counter, so that it can repeat in the lab but not in real use.
-    [[nodiscard]] bool hasDerivedToken() const;
 };
 
 /// The holds of other keys that overlap the first hold of `key`, and were acquired atomically and released.
@@ -114,18 +103,15 @@ struct ProgramHold {
 [[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.
 [[nodiscard]] bool mayHoldTime(const SnapshotKey& key);
-enum class TimeShift : quint8 {
-    Past, ///< by more than a year
-    Future, ///< by as much as a run may wait; a date moves by years
-};
-/// The value with each Unix time and date in it moved, in the same number of digits.
-[[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, TimeShift shift);
+/// The value with each Unix time in it moved, in the same number of digits. Dates move by years, unless the shift is
+/// shorter than `lastingLease`.
+[[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift);
+/// A key without a TTL stays as it is.
+[[nodiscard]] SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl);
 /// Whether two holders wrote the same value, apart from its Unix times.
 [[nodiscard]] bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other);
 /// Whether a key is named after the current minute, hour or day, so that nobody uses it once `ttl` has elapsed.
 [[nodiscard]] bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now);
-/// Whether the key belongs to one holder. A cooldown or an idempotency key does not, so anybody may change it.
-[[nodiscard]] bool hasOwner(const ProgramHold& hold, const ProgramHold& twin);
 
 /// What a run did after it had met another run's value.
 struct ProgramRefusal {
@@ -138,7 +124,6 @@ struct ProgramRefusal {
     bool repeatsWrites = false; ///< it made writes to other keys that the holder makes too
     ProgramSteps work {}; ///< the holder's writes to other keys that it skipped, one of each shape
     std::optional<ProgramStep> harm {}; ///< its first change of the holder's lock
-    bool isHarmProven = false; ///< that change cannot have been the takeover of a stale lock
     bool hasTakenOver = false; ///< it acquired the key after all
     bool isReleasedByToken = false; ///< holders pass their unique token to the release
 

@@ -209,7 +209,8 @@ SteadyTime ProgramPace::endOfAttempt() const
 SteadyTime ProgramPace::endWithRunningTrigger() const
 {
     if (m_attemptedAt)
-        return std::max(*m_attemptedAt, m_triggeredAt) + programWaiterLimit + m_plan.needed;
+        return std::max(*m_attemptedAt, m_triggeredAt) + std::max(programWaiterLimit, m_plan.duration.value_or(0ms))
+            + m_plan.needed;
     if (!m_acquiredAt || !m_plan.attempt.isEmpty())
         return afterStartup(m_triggeredAt + m_plan.connection);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programrejection.h"
 
-#include "base/text/bytetext.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/programadvice.h"
 
@@ -131,10 +130,9 @@ std::optional<ProgramRejection> ProgramRejection::ofRival(const ProgramTrace& tr
 
 QString ProgramRejection::text(const ProgramTrace& trace, const QString& server, const ProgramSecrets& secrets) const
 {
-    constexpr int keyCharacters = 80;
     return StressText::tr("The private server (%1) rejected a command on %2, and the program has no fallback that "
                           "could be tested: %3. Correct the command, or put a newer redis-server in PATH.")
-        .arg(server, displayText(key.name, keyCharacters), stepWithReplyText(step, trace, secrets));
+        .arg(server, programKeyText(key.name), stepWithReplyText(step, trace, secrets));
 }
 
 } // namespace lockscope

@@ -18,7 +18,7 @@ constexpr Milliseconds lastCommandsLimit { 20 };
 constexpr Milliseconds lastResponseLimit { 1000 };
 /// For the lines that match the pattern of the work, and again for all others.
 constexpr qsizetype recordedLineBytes = qsizetype(4) * 1024 * 1024;
-/// Bounds how often a run's connections are examined.
+/// Bounds how often a run's connections and its written keys are examined.
 constexpr qsizetype observedShapesOfRun = 32;
 
 ProgramPlan withTriggerDelay(ProgramPlan plan, Milliseconds delay)
@@ -62,7 +62,7 @@ Task<> resetProgramServer(ProgramContext& context)
     if (context.startsEmpty)
         co_await context.sandbox.removeAll();
     co_await context.sandbox.skipTime();
-    co_await context.sandbox.remove(context.createdKeys);
+    co_await context.sandbox.remove(context.createdKeys + std::exchange(context.placedKeys, {}).values());
 }
 
 ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
@@ -70,10 +70,10 @@ ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     , m_proxy(context.sandbox.specs(), [&trial = context.trial] { trial.wake(); })
     , m_reader(context.sandbox.writeCommands(), context.scripts)
     , m_workPattern(context.config.work)
+    , m_isUndisturbed(plan.attempt.isEmpty())
     , m_pace(withTriggerDelay(std::move(plan), context.plan.triggerDelay), steadyNow())
     , m_watched(context.createdKeys.cbegin(), context.createdKeys.cend())
 {
-    m_trace.markers = context.first.markers;
     m_proxy.passOnlyOnRequest();
     m_proxy.acceptAnyLogin();
 }
@@ -295,10 +295,17 @@ Task<> ProgramRun::forward()
 
 Task<> ProgramRun::pass()
 {
+    const bool isPlainWrite = m_step.hasWriteCommand && !m_step.isQueued && !m_step.isBlocking();
+    const bool isSmall = m_storedShapes.size() + m_step.keys.size() <= observedShapesOfRun;
     if (needsSnapshots()) {
         m_step.before = co_await m_context.sandbox.read(m_step.database, m_step.keys);
         co_await forward();
         m_step.after = co_await m_context.sandbox.read(m_step.database, m_step.keys);
+    } else if (m_isUndisturbed && isPlainWrite && isSmall && !m_storedShapes.contains(m_step.shape)) {
+        m_storedShapes.insert(m_step.shape);
+        co_await forward();
+        const KeySnapshot stored = co_await m_context.sandbox.read(m_step.database, m_step.keys);
+        m_step.stored = stored.keys;
     } else {
         send(std::nullopt);
     }
@@ -352,18 +359,14 @@ Task<> ProgramRun::finish()
     }
 }
 
-Task<bool> ProgramRun::killWhenHolding(ProgramKey key, bool needsTtl)
+Task<bool> ProgramRun::killWhenHolding(ProgramKey key)
 {
-    bool hasAcquired = false;
     for (;;) {
         const bool hasStep = co_await next();
         if (!hasStep)
             co_return false;
         co_await pass();
-
-        hasAcquired = hasAcquired || m_step.acquires(key);
-        const SnapshotKey* const state = m_step.stateAfter(key);
-        if (hasAcquired && state && (state->ttlMs >= 0 || !needsTtl)) {
+        if (m_step.acquires(key)) {
             kill();
             co_return true;
         }

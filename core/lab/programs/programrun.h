@@ -39,6 +39,7 @@ struct ProgramContext {
     std::function<void()> onRunStarted {};
     ProgramPlan plan {}; ///< of an undisturbed run
     QList<ProgramKey> createdKeys {}; ///< the possible locks of the first run
+    QSet<ProgramKey> placedKeys {}; ///< written for the other holder since the last reset
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
     QHash<ProgramKey, ProgramTrace> daemonRuns {}; ///< see KeyDaemonRun
@@ -75,9 +76,8 @@ public:
 
     /// Passes all remaining steps.
     Task<> finish();
-    /// Passes steps until the program has acquired the key, and given it a TTL if `needsTtl`, and then kills it.
-    /// Returns whether it got that far.
-    Task<bool> killWhenHolding(ProgramKey key, bool needsTtl);
+    /// Passes steps until the program has acquired the key, and then kills it. Returns whether it got that far.
+    Task<bool> killWhenHolding(ProgramKey key);
     /// Also closes the run's connections, except that of a step which has yet to be passed.
     void kill();
     /// Accepts no further connection, so that another run can use a fixed port. The open connections stay.
@@ -117,6 +117,7 @@ private:
     StepProxy m_proxy;
     ProgramStepReader m_reader;
     WorkPattern m_workPattern;
+    const bool m_isUndisturbed;
     ProgramPace m_pace;
     quint16 m_port = 0;
     QSet<ProgramKey> m_watched;
@@ -127,6 +128,7 @@ private:
     SteadyTime m_earliestEnd = SteadyTime::min();
     SteadyTime m_latestEnd = SteadyTime::max();
     QSet<QByteArray> m_observedShapes;
+    QSet<QByteArray> m_storedShapes; ///< see ProgramStep::stored
     bool m_hasPrintedWork = false;
     ProgramTrace m_trace;
     qsizetype m_recordedBytes = 0;

@@ -115,18 +115,7 @@ Task<> ProgramSandbox::restore(SnapshotKey key)
     co_await askIn(key.database, words);
 }
 
-Task<> ProgramSandbox::overwrite(ProgramKey key, QByteArray value)
-{
-    const QByteArrayList words = sandboxWords("SET", key.name, value, "XX");
-    co_await askIn(key.database, words);
-}
-
-Task<bool> ProgramSandbox::moveTimes(ProgramKey key, TimeShift shift)
-{
-    return changeValues(std::move(key), [shift](const QByteArray& value) { return withMovedTimes(value, shift); });
-}
-
-Task<bool> ProgramSandbox::changeValues(ProgramKey key, ValueChange change)
+Task<> ProgramSandbox::changeValues(ProgramKey key, ValueChange change)
 {
     const QByteArrayList names(1, key.name);
     const KeySnapshot snapshot = co_await read(key.database, names);
@@ -134,23 +123,21 @@ Task<bool> ProgramSandbox::changeValues(ProgramKey key, ValueChange change)
 
     QByteArrayList write;
     if (held.type == "string") {
-        const QByteArray moved = change(held.parts.value(0));
-        if (moved != held.parts.value(0))
-            write = sandboxWords("SET", key.name, moved, "KEEPTTL");
+        write = sandboxWords("SET", key.name, change(held.parts.value(0)), "KEEPTTL");
     } else if (held.type == "hash") {
         const QByteArrayList question = sandboxWords("HGETALL", key.name);
-        const QByteArrayList fields = co_await askIn(key.database, question);
-        QByteArrayList moved = fields;
-        for (qsizetype value = 1; value < moved.size(); value += 2)
-            moved[value] = change(fields[value]);
-        if (moved != fields)
-            write = sandboxWords("HSET", key.name) + moved;
+        QByteArrayList fields = co_await askIn(key.database, question);
+        for (qsizetype value = 1; value < fields.size(); value += 2)
+            fields[value] = change(fields[value]);
+        write = sandboxWords("HSET", key.name) + fields;
+    } else if (held.type == "zset") {
+        write = sandboxWords("ZADD", key.name);
+        for (const QByteArray& member : held.parts)
+            write << change(member.mid(member.lastIndexOf(' ') + 1)) << member.left(member.lastIndexOf(' '));
     }
 
-    if (write.isEmpty())
-        co_return false;
-    co_await askIn(key.database, write);
-    co_return true;
+    if (!write.isEmpty())
+        co_await askIn(key.database, write);
 }
 
 Task<> ProgramSandbox::remove(QList<ProgramKey> keys)

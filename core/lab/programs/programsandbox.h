@@ -28,13 +28,9 @@ public:
     Task<KeySnapshot> read(int database, QByteArrayList names);
     /// Writes a key as it was read, with the TTL that it had left then.
     Task<> restore(SnapshotKey key);
-    /// Replaces the value of an existing string key, and removes its TTL.
-    Task<> overwrite(ProgramKey key, QByteArray value);
     using ValueChange = std::function<QByteArray(const QByteArray&)>;
-    /// Changes the value of a string, or each value of a hash, and keeps the TTL. Returns whether any value differs.
-    Task<bool> changeValues(ProgramKey key, ValueChange change);
-    /// changeValues() for the times in them.
-    Task<bool> moveTimes(ProgramKey key, TimeShift shift);
+    /// Changes the value of a string, each value of a hash or each score of a sorted set, and keeps the TTL.
+    Task<> changeValues(ProgramKey key, ValueChange change);
     Task<> remove(QList<ProgramKey> keys);
     Task<> removeAll();
     /// Removes every key that has a TTL, as if all TTLs had elapsed.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programstep.h"
 
+#include "base/text/bytetext.h"
+
 #include <QCryptographicHash>
 #include <QRegularExpression>
 
@@ -77,6 +79,14 @@ const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey
     return found != snapshot.keys.end() && found->database == key.database ? &*found : nullptr;
 }
 
+LockHarm harmInSnapshots(const ProgramStep& step, const ProgramKey& key)
+{
+    const SnapshotKey* const held = step.stateBefore(key);
+    if (!held)
+        return LockHarm::Unknown;
+    return KeySnapshot { { *held }, step.before.requestedAt, step.before.receivedAt }.harmIn(step.after);
+}
+
 bool isPlainSet(const ProgramStep& step)
 {
     return (step.name() == "SET" || step.name().endsWith("SETEX")) && !step.isConditional && !step.mayCompare;
@@ -105,6 +115,12 @@ void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
 }
 
 } // namespace
+
+QString programKeyText(const QByteArray& name)
+{
+    constexpr int keyCharacters = 80;
+    return displayText(name, keyCharacters);
+}
 
 QByteArrayList ProgramStep::words() const
 {
@@ -167,7 +183,7 @@ bool ProgramStep::changes(const ProgramKey& key) const
 {
     // Before Redis 7, two readings of one expiry time may differ, so a plain read could look like a renewal.
     const bool canWrite = hasWriteCommand || mayCompare;
-    if (!canWrite || harmTo(key) == LockHarm::Unknown)
+    if (!canWrite || harmInSnapshots(*this, key) == LockHarm::Unknown)
         return false;
     const SnapshotKey* const earlier = stateBefore(key);
     const SnapshotKey* const later = stateAfter(key);
@@ -178,7 +194,7 @@ bool ProgramStep::misses(const ProgramKey& key) const
 {
     if (!names(key) || isBlocking())
         return false;
-    return !stateBefore(key) || (!stateAfter(key) && harmTo(key) == LockHarm::Unknown);
+    return !stateBefore(key) || (!stateAfter(key) && harmInSnapshots(*this, key) == LockHarm::Unknown);
 }
 
 bool ProgramStep::releasesInVain(const ProgramKey& key) const
@@ -186,10 +202,46 @@ bool ProgramStep::releasesInVain(const ProgramKey& key) const
     return mayDelete.contains(key.name) && misses(key) && !stateAfter(key);
 }
 
-LockHarm ProgramStep::harmTo(const ProgramKey& key) const
+// A snapshot ignores the numbers in a key without a TTL, which may count something. In a lock, they are its deadline.
+LockHarm ProgramStep::harmToHolder(const ProgramKey& key) const
 {
+    const LockHarm harm = harmInSnapshots(*this, key);
     const SnapshotKey* const held = stateBefore(key);
-    return held ? KeySnapshot { { *held }, before.requestedAt, before.receivedAt }.harmIn(after) : LockHarm::Unknown;
+    if (harm != LockHarm::None || held->ttlMs >= 0)
+        return harm;
+
+    const SnapshotKey& written = *stateAfter(key);
+    if (held->type == "string" && (held->dump != written.dump || (isPlainSet(*this) && hasWritten())))
+        return LockHarm::Overwritten;
+
+    constexpr qsizetype digitsOfTime = 10;
+    const auto isLostTime = [&written](const QByteArray& number) {
+        return number.size() >= digitsOfTime && !written.numbers.contains(number);
+    };
+    if (std::ranges::any_of(held->numbers.split(' '), isLostTime))
+        return LockHarm::Overwritten;
+    return written.ttlMs >= 0 ? LockHarm::TtlChanged : LockHarm::None;
+}
+
+QByteArray ProgramStep::verbOn(const ProgramKey& key) const
+{
+    constexpr qsizetype digestLength = 40;
+    QByteArray verb = mayCompare ? "?" : "";
+    for (const auto& command : commands) {
+        const QByteArrayList& words = command->words;
+        if (!words.contains(key.name))
+            continue;
+
+        const QByteArray script = words.value(1);
+        if (!isScriptCall(words.first()))
+            verb += words.first();
+        else
+            verb
+                += words.first() == "EVAL" && script.size() != digestLength ? stepWordDigest(script) : script.toLower();
+        for (const char* option : { "NX", "XX", "GET" })
+            verb += hasSetOption(words, option) ? option : " ";
+    }
+    return verb;
 }
 
 ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& words) const

@@ -19,6 +19,9 @@ struct ProgramKey {
     friend size_t qHash(const ProgramKey& key, size_t seed = 0) { return qHashMulti(seed, key.database, key.name); }
 };
 
+/// The name, fit for display.
+[[nodiscard]] QString programKeyText(const QByteArray& name);
+
 /// Bounds the effort for a program that creates thousands of keys.
 inline constexpr qsizetype mostComparedKeys = 200;
 
@@ -42,6 +45,7 @@ struct ProgramStep {
     /// Of `keys`. Empty unless the step is conditional, follows a read, or names a key that may be a lock.
     KeySnapshot before {};
     KeySnapshot after {};
+    QList<SnapshotKey> stored {}; ///< what a write without snapshots left; only for the first few of an undisturbed run
 
     [[nodiscard]] const QByteArray& name() const { return commands.back()->words.constFirst(); }
     [[nodiscard]] const QByteArray& reply() const { return commands.back()->reply; }
@@ -58,6 +62,9 @@ struct ProgramStep {
     {
         return database == key.database && keys.contains(key.name);
     }
+    [[nodiscard]] bool mayWrite(const ProgramKey& key) const { return names(key) && (hasWriteCommand || mayCompare); }
+    /// Identifies what the step does to the key in any run: its commands, scripts and conditions, without other keys.
+    [[nodiscard]] QByteArray verbOn(const ProgramKey& key) const;
     /// Null if the key was absent, or was not read.
     [[nodiscard]] const SnapshotKey* stateBefore(const ProgramKey& key) const;
     [[nodiscard]] const SnapshotKey* stateAfter(const ProgramKey& key) const;
@@ -72,7 +79,7 @@ struct ProgramStep {
     /// Whether the step would have deleted the key, had the key still existed.
     [[nodiscard]] bool releasesInVain(const ProgramKey& key) const;
     /// Unknown if the key was absent, or may have expired.
-    [[nodiscard]] LockHarm harmTo(const ProgramKey& key) const;
+    [[nodiscard]] LockHarm harmToHolder(const ProgramKey& key) const;
 };
 
 /// The kinds of write that a command or a script contains. A value.

@@ -2,7 +2,6 @@
 #include "lab/programs/programtester.h"
 
 #include "base/errortext.h"
-#include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
@@ -43,16 +42,6 @@ QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
     return { keys.begin(), keys.end() };
 }
 
-QByteArrayList checkNamesWith(const QList<LockCheck>& checks, CheckResult result)
-{
-    QByteArrayList names;
-    for (const LockCheck& check : checks) {
-        if (check.result == result)
-            names.append(check.name);
-    }
-    return names;
-}
-
 /// Whether `other` has acquired and released a lock of the program that `run` has not reached.
 bool hasMissedLock(const ProgramConfig& config, const ProgramTrace& run, const ProgramTrace& other)
 {
@@ -62,12 +51,6 @@ bool hasMissedLock(const ProgramConfig& config, const ProgramTrace& run, const P
         return !releases.contains(key) || !isSelectedProgramKey(config, key) || !isProgramsOwnKey(config, key);
     });
     return !missedKeysOf(run, other, keys).isEmpty();
-}
-
-QString testedKeyText(const QByteArray& key)
-{
-    constexpr int keyCharacters = 80;
-    return displayText(key, keyCharacters);
 }
 
 } // namespace
@@ -127,6 +110,13 @@ void ProgramTester::stop()
     finish(text);
 }
 
+void ProgramTester::reportProgress()
+{
+    ProgramReport report = m_report;
+    m_otherServers.withdrawVerdicts(report);
+    m_observer(report, false);
+}
+
 void ProgramTester::finish(const QString& obstacle)
 {
     if (!m_trial)
@@ -150,6 +140,8 @@ void ProgramTester::finish(const QString& obstacle)
     causes.removeAll(QString());
     causes.removeDuplicates();
     m_report.obstacle = causes.join(u' ');
+    if (m_report.result() == CheckResult::Passed)
+        m_report.obstacle = obstacleOfUnseenWork();
     m_report.elapsedMs = std::chrono::ceil<Milliseconds>(steadyNow() - m_startedAt).count();
     m_observer(m_report, true);
 }
@@ -160,7 +152,7 @@ Task<> ProgramTester::test(Trial& trial)
     ProgramContext context { m_config, m_budget, trial, sandbox, m_secrets, m_otherServers, m_first, m_second };
     context.onRunStarted = [this, &context] {
         m_report.runs = context.runs;
-        m_observer(m_report, false);
+        reportProgress();
     };
     co_await sandbox.prepare(m_budget.serverMiB);
     m_serverVersion = sandbox.version();
@@ -179,22 +171,38 @@ Task<> ProgramTester::test(Trial& trial)
     for (const ProgramKey& key : examined)
         co_await examine(context, key);
 
-    if (keys.size() > examined.size()) {
-        ProgramChecks rest(keys[examined.size()].name, std::nullopt);
-        rest.skip(ProgramCheck::Exclusion,
-            textForProgram(
-                StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
-                StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
-                .arg(examined.size())
-                .arg(keys.size()));
-        m_report.checks += rest.results();
-    }
-
     m_unexaminedKeys = keys.mid(examined.size());
+    noteUnexaminedKeys(examined);
     const QString obstacle = obstacleOfHolds(examined);
     if (!obstacle.isEmpty())
         co_await trial.notTested(obstacle);
     advise();
+}
+
+// The keys of one group share their code, so one of them stands for the others.
+void ProgramTester::noteUnexaminedKeys(const QList<ProgramKey>& examined)
+{
+    if (m_unexaminedKeys.isEmpty())
+        return;
+
+    const QString text = textForProgram(
+        StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
+        StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
+                             .arg(examined.size())
+                             .arg(examined.size() + m_unexaminedKeys.size());
+    ProgramChecks rest(m_unexaminedKeys.constFirst().name, std::nullopt);
+    rest.skip(ProgramCheck::Exclusion, text);
+    m_report.checks += rest.results();
+
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
+    const auto isUntestedLock = [&](const ProgramKey& key) {
+        const auto isAlike
+            = [&key](const ProgramKey& other) { return groupPatternOf(other.name) == groupPatternOf(key.name); };
+        return (releases.contains(key) || hasLockName(key)) && isProgramsOwnKey(m_config, key)
+            && std::ranges::none_of(examined, isAlike);
+    };
+    if (std::ranges::any_of(m_unexaminedKeys, isUntestedLock))
+        m_blockedChecks += text;
 }
 
 Task<> ProgramTester::runFirst(ProgramContext& context)
@@ -261,7 +269,6 @@ QString ProgramTester::explainFirstRun()
 
 QString ProgramTester::explainMissingLock()
 {
-    constexpr int keyCharacters = 80;
     m_report.commands = lastCommandTexts(m_first, m_secrets);
 
     const QList<ProgramKey> keys = m_first.readThenSetKeys();
@@ -293,7 +300,7 @@ QString ProgramTester::explainMissingLock()
                     "The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work."),
                 StressText::tr("The key %1 is used like a cache. If it is a lock, enter its full name in “Match”, and "
                                "fill in “Work”."))
-                  .arg(displayText(keys.first().name, keyCharacters));
+                  .arg(programKeyText(keys.first().name));
     }
 
     addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
@@ -303,7 +310,7 @@ QString ProgramTester::explainMissingLock()
                        "this key is a lock or a cache."),
         StressText::tr("The program reads %1 and then sets it. Only a line that matches “Work” can show whether this "
                        "key is a lock or a cache."))
-        .arg(displayText(flag->name, keyCharacters));
+        .arg(programKeyText(flag->name));
 }
 
 QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second)
@@ -386,7 +393,23 @@ QString ProgramTester::obstacleOfBroker() const
                        "program's own lock, or name this key with --match."),
         StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
                        "program's own lock, or enter this key in “Match”."))
-        .arg(testedKeyText(passed));
+        .arg(programKeyText(passed));
+}
+
+QString ProgramTester::obstacleOfUnseenWork() const
+{
+    if (!m_config.work.isEmpty() || m_hasSeenWork || m_report.locks.isEmpty())
+        return {};
+
+    const QString text = StressText::tr("A run that is refused %1 omits no line and no other write of a holder, so the "
+                                        "lab cannot tell whether the lock stops the work.")
+                             .arg(programKeyText(m_report.locks.constFirst().key));
+    if (m_report.holderLines.isEmpty())
+        return text;
+    return text + u' '
+        + textForProgram(StressText::tr("If \"%1\" shows the work, pass it to --work."),
+            StressText::tr("If \"%1\" shows the work, enter it in “Work”."))
+              .arg(m_report.holderLines.constFirst().pattern);
 }
 
 QStringList ProgramTester::obstaclesWithoutLock() const
@@ -509,7 +532,7 @@ Task<> ProgramTester::findSecondRun(ProgramContext& context)
                                                  "intended, exclude the key with --ignore. %2"),
                     StressText::tr("The first run acquired %1, but later runs missed it. If that is intended, add the "
                                    "key to “Ignore”. %2"))
-                       .arg(testedKeyText(key.name), missedRunText(m_second, m_secrets));
+                       .arg(programKeyText(key.name), missedRunText(m_second, m_secrets));
     }
 }
 
@@ -526,50 +549,34 @@ bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
     return isInside(m_first) && isInside(m_second);
 }
 
-// A lock that is never released is examined last, so its name has to tell.
-bool ProgramTester::endsInsideOtherLock(const ProgramKey& key) const
-{
-    const ProgramHold hold = ProgramHold::of(m_first, key);
-    const auto encloses = [&](const ProgramKey& other) {
-        const bool isLock = m_locks.contains(other) || hasLockName(other);
-        return isLock && !belongsToBroker(other) && ProgramHold::of(m_first, other).encloses(hold);
-    };
-    return std::ranges::any_of(m_possibleLocks.mid(0, mostComparedKeys), encloses);
-}
-
-void ProgramTester::noteMarker(const ProgramKey& key)
-{
-    m_first.markers.insert(key);
-    m_second.markers.insert(key);
-}
-
 // A program's behavior may vary by itself, so a failure counts only if new runs repeat it. One of those runs may also
 // go wrong, so there are two chances.
 Task<QList<LockCheck>> ProgramTester::confirm(
-    ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, QList<LockCheck> checks)
+    ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const KeyExamination& examination)
 {
+    QList<LockCheck> checks = examination.checks();
     QByteArrayList suspects;
     for (const LockCheck& check : std::as_const(checks)) {
         if (check.result == CheckResult::Failed && !m_otherServers.canExplain(check))
             suspects.append(check.name);
     }
 
-    QByteArrayList refuted;
     for (int chance = 0; chance < 2 && !suspects.isEmpty(); ++chance) {
         KeyExamination confirmation(context, hold, twin);
-        co_await confirmation.run(suspects);
-        const QByteArrayList repeated = checkNamesWith(confirmation.checks(), CheckResult::Failed);
-        suspects.removeIf([&repeated](const QByteArray& name) { return repeated.contains(name); });
-        refuted += checkNamesWith(confirmation.checks(), CheckResult::Passed);
+        co_await confirmation.run(suspects, examination.failedPositions());
+        for (const LockCheck& check : confirmation.checks()) {
+            if (check.result == CheckResult::Failed)
+                suspects.removeAll(check.name);
+        }
     }
 
     for (LockCheck& check : checks) {
         if (!suspects.contains(check.name))
             continue;
-        if (!refuted.contains(check.name) && isProgramsOwnKey(m_config, hold.key))
-            m_blockedChecks += StressText::tr("The check %1 failed once for %2, and later runs could not decide it. "
+        if (isProgramsOwnKey(m_config, hold.key))
+            m_blockedChecks += StressText::tr("The check %1 failed once for %2, and later runs did not repeat that. "
                                               "Make sure that every run has the same work to do.")
-                                   .arg(QString::fromLatin1(check.name), testedKeyText(check.key));
+                                   .arg(QString::fromLatin1(check.name), programKeyText(check.key));
         check.result = CheckResult::Remark;
         check.finding = StressText::tr("The check %1 failed only once").arg(QString::fromLatin1(check.name));
         check.cause = StressText::tr("This happened in only one of three attempts: %1").arg(check.cause);
@@ -579,13 +586,9 @@ Task<QList<LockCheck>> ProgramTester::confirm(
 
 Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
 {
-    if (endsInsideOtherLock(key))
-        noteMarker(key);
-
     ProgramHold hold = ProgramHold::of(m_second, key);
     ProgramHold twin = ProgramHold::of(m_first, key);
-    const auto extentOf = [](const ProgramHold& one) { return std::pair(one.isReleased(), one.ownWrites().size()); };
-    if (extentOf(twin) > extentOf(hold))
+    if (twin.isReleased() && !hold.isReleased())
         std::swap(hold, twin);
 
     const bool isReadThenSet = !hold.acquisition.isConditional;
@@ -594,16 +597,9 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         co_return;
     }
 
-    const QByteArrayList noSuspects;
     KeyExamination examination(context, hold, twin);
-    co_await examination.run(noSuspects);
-    if (examination.isNewMarker()) {
-        noteMarker(key);
-        co_await examine(context, key);
-        co_return;
-    }
-
-    const QList<LockCheck> checks = co_await confirm(context, hold, twin, examination.checks());
+    co_await examination.run(QByteArrayList(), SchedulePositions());
+    const QList<LockCheck> checks = co_await confirm(context, hold, twin, examination);
     if (!examination.obstacle().isEmpty())
         m_blockedChecks += examination.obstacle();
 
@@ -614,6 +610,8 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         m_locks.append(key);
         m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
     }
+    m_hasSeenWork = m_hasSeenWork || (examination.showsProtectedWork() && isProgramsOwnKey(m_config, key));
+    reportProgress();
     if (examination.isData())
         m_dataKeys.insert(key);
     if (m_ownerAdvice.isEmpty())

@@ -5,6 +5,8 @@
 
 namespace lockscope {
 
+class KeyExamination;
+
 /// Errors: Connect, if another process listens on ProgramConfig::redisPort.
 [[nodiscard]] Status checkProgramPort(const ProgramConfig& config);
 
@@ -27,11 +29,12 @@ private:
     Task<> runSecond(ProgramContext& context);
     /// Repeats the second run if it misses a lock or the work.
     Task<> findSecondRun(ProgramContext& context);
-    /// Turns the failures that new runs do not repeat into remarks.
+    /// The checks of `examination`. A failure that new runs do not repeat becomes a remark, and prevents a pass.
     Task<QList<LockCheck>> confirm(
-        ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, QList<LockCheck> checks);
+        ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const KeyExamination& examination);
     Task<> examine(ProgramContext& context, ProgramKey key);
     void planLaterRuns(ProgramContext& context) const;
+    void noteUnexaminedKeys(const QList<ProgramKey>& examined);
     void noteUntestedGroups();
     void advise();
 
@@ -50,12 +53,10 @@ private:
     /// For a key that the first run read and then set, as a cache does too.
     [[nodiscard]] bool mayBeFlag(const ProgramKey& key) const;
     [[nodiscard]] bool isInsideAtomicLock(const ProgramKey& key) const;
-    /// Whether another lock is held from before the acquisition of `key` until its release or expiry.
-    [[nodiscard]] bool endsInsideOtherLock(const ProgramKey& key) const;
-    void noteMarker(const ProgramKey& key);
     [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
     [[nodiscard]] QString obstacleOfRejections() const;
     [[nodiscard]] QString obstacleOfBroker() const;
+    [[nodiscard]] QString obstacleOfUnseenWork() const;
     /// The ways on for a test in which none of the program's own keys has proved to be a lock.
     [[nodiscard]] QStringList obstaclesWithoutLock() const;
     /// A possible lock whose name differs in each run, although the runs share other keys.
@@ -66,6 +67,7 @@ private:
     [[nodiscard]] QString explainMissingLock();
     [[nodiscard]] QString explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second);
 
+    void reportProgress();
     void finish(const QString& obstacle);
 
     const ProgramConfig m_config;
@@ -80,6 +82,7 @@ private:
     OtherServers m_otherServers { m_config };
     QString m_serverVersion;
     QStringList m_blockedChecks; ///< why checks that should have run did not
+    bool m_hasSeenWork = false; ///< see KeyExamination::showsProtectedWork()
     QString m_ownerAdvice; ///< of the first key that has any
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
     QList<ProgramKey> m_possibleLocks;

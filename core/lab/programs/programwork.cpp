@@ -155,6 +155,8 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
     const ProgramLines signs = signsAfter(trace, acquiredAt);
     m_delay = std::max(m_delay, signs.last().at - acquiredAt);
     m_precedesAnswer = m_precedesAnswer && signs.last().at <= trace.triggerEndedAt;
+    m_isUnprotected = m_isUnprotected && m_followsRelease && !signs.first().isFromTrigger
+        && !takesLock(trace, hold.releasedAt(), signs.first().at);
 
     const bool isStartupLock = acquiredAt < trace.triggeredAt;
     m_mayLackLines = m_mayLackLines || (m_followsRelease && trace.isOutputCut);
@@ -179,7 +181,11 @@ ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since
     return found;
 }
 
-bool ProgramWork::appearsIn(const ProgramTrace& trace) const { return !signsAfter(trace, SteadyTime::min()).isEmpty(); }
+bool ProgramWork::appearsIn(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
+{
+    const ProgramLines signs = signsAfter(trace, from);
+    return !signs.isEmpty() && signs.first().at <= to;
+}
 
 bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
 {
@@ -259,6 +265,15 @@ WorkSighting ProgramWork::afterRefusal(const ProgramTrace& trace, const ProgramS
     if (mayBeSameHolder || takesLock(trace, SteadyTime::min(), attempt.sentAt()))
         sighting.kind = WorkSighting::Kind::Excused;
     return sighting;
+}
+
+bool omitsHolderLine(
+    const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused)
+{
+    const auto wordingsOf = [&key](const ProgramTrace& trace) {
+        return programWordingsOf(programLinesBetween(trace, ProgramHold::of(trace, key).acquisition.sentAt()));
+    };
+    return !programWordingsOf(refused).contains(wordingsOf(first) & wordingsOf(second));
 }
 
 QStringList holderLinesOf(

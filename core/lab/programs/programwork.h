@@ -33,6 +33,8 @@ public:
     [[nodiscard]] bool mayPrecedeReply() const { return m_mayPrecedeReply; }
     /// Whether that line follows the release, so that it may only say that the program has finished.
     [[nodiscard]] bool followsRelease() const { return m_followsRelease; }
+    /// Whether the program itself printed that line after the release, and without another lock.
+    [[nodiscard]] bool isUnprotected() const { return isKnown() && m_isUnprotected && m_belongsToKey; }
     /// The longest time from the acquisition to that line.
     [[nodiscard]] SteadyTime::duration delay() const { return m_delay; }
     /// Whether holders had printed the line when their trigger ended.
@@ -42,8 +44,9 @@ public:
     [[nodiscard]] WorkSighting after(const ProgramTrace& trace, SteadyTime since) const;
     /// For a run whose `attempt` met another run's value.
     [[nodiscard]] WorkSighting afterRefusal(const ProgramTrace& trace, const ProgramStep& attempt) const;
-    /// Whether the run printed any of the holders' lines of work.
-    [[nodiscard]] bool appearsIn(const ProgramTrace& trace) const;
+    /// Whether the run printed any of the holders' lines of work between these times.
+    [[nodiscard]] bool appearsIn(
+        const ProgramTrace& trace, SteadyTime from = SteadyTime::min(), SteadyTime to = SteadyTime::max()) const;
 
 private:
     using Numbers = QList<QList<double>>; ///< of each line with one wording
@@ -67,12 +70,16 @@ private:
     SteadyTime::duration m_delay {};
     bool m_mayPrecedeReply = false;
     bool m_followsRelease = false;
+    bool m_isUnprotected = true;
     bool m_precedesAnswer = true;
     bool m_belongsToKey = true;
     bool m_mayLackLines = false;
     bool m_hasOneToken = false;
 };
 
+/// Whether `refused` lacks a line that both undisturbed runs printed after acquiring `key`.
+[[nodiscard]] bool omitsHolderLine(
+    const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused);
 /// The lines of `first` that both runs printed after acquiring `key`, one of each wording: those during the hold, or
 /// else the later ones. Lines that `refused` lacks come first. Its own lines would convict the program, so
 /// they are left out if they follow the hold or only mention the lock.

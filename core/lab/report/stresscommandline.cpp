@@ -81,13 +81,8 @@ QString stressCommandLine(const StressConfig& config, CommandTarget target)
         command.flag("renew");
     if (config.stopAtViolation)
         command.flag("stop-at-violation");
-
-    const bool isOwnExperiment = config.hold != usual.hold || !config.faults.isEmpty() || config.sections > 0
-        || config.duration != usual.duration;
     if (!config.runsChecks)
         command.flag("no-checks");
-    else if (isOwnExperiment)
-        command.flag("fail-on-findings");
 
     QString line = command.text(target);
     if (config.usesAdapter()) {

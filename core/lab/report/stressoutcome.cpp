@@ -13,10 +13,12 @@ constexpr int inconclusiveRunCode = 1;
 constexpr int violatedRunCode = 4;
 constexpr int remarkedRunCode = 5;
 
-/// A script that chose its own experiment keeps its answer, unless the lock does not even exclude a second client.
+/// A caller that expects a verdict, or compares strategies, asks about the load. Its answer stands, unless the lock
+/// does not even exclude a second client.
 bool countsAsViolation(const LockCheck& check, const StressExpectation& expectation)
 {
-    return check.result == CheckResult::Failed && (!expectation.isOwnExperiment || check.overlapsWithoutFault);
+    const bool asksAboutLoad = expectation.verdict || expectation.isComparison;
+    return check.result == CheckResult::Failed && (!asksAboutLoad || check.overlapsWithoutFault);
 }
 
 } // namespace

@@ -14,6 +14,7 @@ struct StressExpectation {
     std::optional<StressVerdict> verdict {}; ///< `--expect`
     bool isOwnExperiment = false; ///< the caller chose the hold time, a fault, the length, a verdict or a comparison
     bool failsOnFindings = false;
+    bool isComparison = false; ///< `--compare`
 };
 
 /// What a run, or all runs of a comparison, came to. A value.

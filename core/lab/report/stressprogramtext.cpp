@@ -101,14 +101,27 @@ QString programPassText(const ProgramReport& report)
     if (!report.untestedGroups.isEmpty())
         untested += programKeysText(report.untestedGroups, untestedGroupsNamed);
 
+    const auto waited
+        = std::ranges::find_if(report.locks, [](const ProgramLock& lock) { return lock.waiterDuration.has_value(); });
     QStringList sentences;
     if (!untested.isEmpty())
         sentences += StressText::tr("No check failed for %1. Not tested: %2.")
                          .arg(programKeysText(locks), untested.join(QStringLiteral(", ")));
     else if (countChecks(report.checks, CheckResult::Remark) > 0)
         sentences += StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
+    else if (waited != report.locks.end())
+        sentences += StressText::tr("No check failed for %1.").arg(programKeysText(locks));
     else
         sentences += StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
+
+    if (waited != report.locks.end())
+        sentences
+            += textForProgram(StressText::tr("A refused run was still waiting for %1 when the lab ended it; to see "
+                                             "whether it gives up and works, use --duration %2s."),
+                StressText::tr(
+                    "A refused run was still waiting for %1 when the lab ended it; to see whether it gives up "
+                    "and works, enter %2 s in “Run for”."))
+                   .arg(displayText(waited->key, longestProgramKey), QString::number(waited->waiterDuration->count()));
 
     // The lock that needs a longer run matters most.
     auto held

@@ -343,6 +343,7 @@ void LabChecksTest::aServiceIsTestedWithAPickedLine()
     QVERIFY(ended.wait(140'000));
     keepPictures(*lab.window(), u"lab-service-advice"_s);
     QCOMPARE(lab.view()->verdict()->tone(), Tone::Warning);
+    QVERIFY2(allText(lab).contains(u"cannot tell whether the lock stops the work"), qPrintable(allText(lab)));
     QVERIFY2(pick->isEnabled() && buttonIn(lab, u"Test with this line"_s), qPrintable(visibleText(lab)));
     pick->menu()->actions().constFirst()->trigger();
     QVERIFY(lab.setup()->program().work.contains(u"charged"));

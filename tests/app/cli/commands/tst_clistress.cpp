@@ -164,7 +164,7 @@ void CliStressTest::aCopiedCommandKeepsItsMeaningAndHasNoPassword()
     config.adapter = { u"node"_s, u"my $lock.js"_s, u"redis://u:hunter2@h"_s };
     const QString command = stressCommandLine(config, CommandTarget::of(config.servers));
     QVERIFY2(!command.contains(u"hunter2") && command.contains(u"127.0.0.1:1/2"), qPrintable(command));
-    QVERIFY2(command.contains(u" --hold 1ms..20ms --fail-on-findings "), qPrintable(command));
+    QVERIFY2(command.contains(u" --hold 1ms..20ms ") && !command.contains(u"--fail-on-findings"), qPrintable(command));
     QVERIFY2(command.contains(u" --adapter -- node 'my $lock.js' "), qPrintable(command));
 }
 

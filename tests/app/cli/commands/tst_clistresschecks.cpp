@@ -66,6 +66,7 @@ void CliStressChecksTest::anExperimentKeepsItsAnswer_data()
     };
 
     row("--strategy set-nx --fail-on-findings", 0, "no violation\n");
+    row("--strategy unsafe-get-del --duration 2s", 4, "FAILED: ");
     row("--strategy unsafe-no-ttl --expect held", 0, "FAILED: ");
     row("--strategy unsafe-no-ttl --expect held --fail-on-findings", 4, "FAILED: ");
     row("--strategy unsafe-ignore-reply", 4, "FAILED: ");
@@ -81,6 +82,12 @@ void CliStressChecksTest::anExperimentKeepsItsAnswer()
 
     const CliResult result = stress(u"--sections 3 "_s + options);
     QVERIFY2(result.status == status && result.out.startsWith(start), QByteArray(result.err + result.out).constData());
+    if (options.contains(u"--compare"))
+        return;
+
+    const QByteArrayList lines = result.out.trimmed().split('\n');
+    QCOMPARE(lines.last(), lines.first());
+    QCOMPARE(result.err.contains("Check failed: "), start == "FAILED: ");
 }
 
 QTEST_GUILESS_MAIN(CliStressChecksTest)

@@ -89,11 +89,11 @@ void CliStressProgramTest::onlyMistakesFail_data()
     row("records", "", "so it is not a lock");
     row("watch finally markers", "", "may be a cache");
     row("waits", "", "waits for it");
-    row("counted-token finally", "", "time that the lab skipped");
+    row("counted-token finally", "", "no mistake");
     row("timed-token", "", "late_release");
     row("ttl-later repairs-ttl", "", "interrupted_acquire");
     row("outlives-ttl", "", "expired before the program released");
-    row("heartbeat", "", "stale lock");
+    row("heartbeat", "", "no mistake");
 }
 
 void CliStressProgramTest::onlyMistakesFail()
@@ -113,6 +113,7 @@ void CliStressProgramTest::onlyMistakesFail()
     }
     QVERIFY2(failed.join(u' ') == failures && result.out.contains(phrase), result.out.constData());
     QCOMPARE(result.status, failures.isEmpty() ? 0 : 4);
+    QCOMPARE(result.err.count("Check failed: job:lock"), failed.size());
     QCOMPARE(result.json().value(u"runs").toInt(), processes().size());
 }
 
@@ -145,6 +146,7 @@ void CliStressProgramTest::keysAreSelected()
 
     const CliResult ignored = stress(u"--ignore job:* --ignore cooldown"_s, job(u"markers plain-del"_s));
     QVERIFY2(ignored.status == 1 && ignored.out.startsWith("NOT TESTED: "), ignored.out.constData());
+    QVERIFY(ignored.out.trimmed().split('\n').constLast().startsWith("NOT TESTED: "));
 }
 
 void CliStressProgramTest::aDaemonIsEnded()

@@ -85,12 +85,10 @@ void CliStressServiceTest::thePrintedWorkDecides()
 void CliStressServiceTest::retriesDoNotProveExclusion()
 {
     const CliResult result = stress({}, job(u"retries ignores-refusal own-lock"_s));
-    QVERIFY2(
-        result.out.startsWith("passed: No check failed for job:lock. Not tested: exclusion, acquire_error, run:*."),
-        result.out.constData());
+    QVERIFY2(result.out.startsWith("NOT TESTED: A run that is refused job:lock omits no line"), result.out.constData());
     QVERIFY2(
         result.out.contains("\n  已导出 12 行\n") && result.out.contains("stress --work "), result.out.constData());
-    QCOMPARE(result.status, 0);
+    QCOMPARE(result.status, 1);
 }
 
 void CliStressServiceTest::aWorkerPassesOnAFixedPort()

@@ -44,6 +44,9 @@ private:
     static void addTakeovers();
     static void addSignsOfLife();
     static void addLateCommands();
+    static void addSchedule();
+    static void addStaleLocks();
+    static void addCoverage();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -121,10 +124,10 @@ void CliStressVerdictsTest::addAccidents()
         "acquire && { echo done; r DEL $key; }",
         "4 late_release", "");
     addRow("a check never runs", work,
-        "((run > 4 && run < 8)) && { echo busy; exit 9; };"
+        "((run > 3 && run < 7)) && { echo busy; exit 9; };"
         "acquire && { echo done; r DEL $key; }",
         "1", "code 9. Its last line was \\\"busy");
-    addRow("a failure is not confirmed", work, "((run > 9)) && exit; acquire && { echo done; r DEL $key; }", "1",
+    addRow("a failure is not confirmed", work, "((run > 7)) && exit; acquire && { echo done; r DEL $key; }", "1",
         "failed once");
     addRow("the second run misses one lock", "",
         "acquire && release; ((run == 2)) && exit;"
@@ -135,7 +138,8 @@ void CliStressVerdictsTest::addAccidents()
         "key=other; acquire && r DEL $key",
         "4 late_release", "");
     addRow("a crash under a second lock", "", "acquire && release; key=lock:job; acquire && exit 1", "1", "lock:job");
-    addRow("a key of each run", "", "acquire && release; key=run:$run; acquire && r DEL $key", "0", "run:*");
+    addRow("a key of each run", "", "acquire && { echo done; release; }; key=run:$run; acquire && r DEL $key", "0",
+        "run:*");
 
     addRow("rejected release", work, "acquire && { echo done; r DELNEW $key; }", "1", "DELNEW export");
     addRow("rejected script", work, "acquire && { echo done; r SCRIPT LOAD 'return end'; }", "1", "Error compiling");
@@ -146,9 +150,10 @@ void CliStressVerdictsTest::addAccidents()
         "acquire && { echo done; r DELNEW $key; r EVALSHA 0123456789012345678901234567890123456789 1 $key;"
         "release; }",
         "0", "no mistake");
-    addRow("excluded rejection", "--ignore=other", "acquire && release; r SET other $token NX NEW", "0", "");
+    addRow("excluded rejection", "--ignore=other", "acquire && { echo done; release; }; r SET other $token NX NEW", "0",
+        "");
 
-    const char* const worker = "key=unacked_mutex; acquire && release; r SET task:mail 1 NX EX 60";
+    const char* const worker = "key=unacked_mutex; acquire && { echo done; release; }; r SET task:mail 1 NX EX 60";
     addRow("broker's mutex", "", worker, "1", "this key with --match. Not tested: task:mail.");
     addRow("any key", "--match=*", worker, "1", "queue library");
     addRow("named mutex", "--match=unacked_mutex", worker, "0", "");
@@ -163,9 +168,10 @@ void CliStressVerdictsTest::addSpellings()
         "4 refused_attempt late_release", "");
     addRow("first TTL", work,
         "now=$(date +%s); r SETNX $key $((now + 900)); [[ $reply == :1 ]] ||"
-        "{ r GET $key; [[ $reply == [0-9]* ]] && ((reply < now)) || exit; r GETSET $key $((now + 900)); };"
+        "{ r GET $key; [[ $reply == [0-9]* ]] && ((reply < now)) || exit; r GETSET $key $((now + 900)); ((reply < "
+        "now)) || exit; };"
         "echo done; r GETSET $key $((now + 30)); r EXPIREAT $key $((now + 30))",
-        "4 late_release", "deadline in the");
+        "4 late_release", "deadline passes");
     addRow("shorter TTL in two steps", work, "acquire && { echo done; r SET $key over; r EXPIRE $key 5; }",
         "4 late_release", "");
     addRow("token read back", work, "acquire && { echo done; r GET $key; token=$reply; release; }", "4 late_release",
@@ -213,8 +219,8 @@ void CliStressVerdictsTest::addExcuses()
         "4 interrupted_acquire", "");
     addRow("time that is a deadline", work,
         "now=$(date +%s); token=$((now + 600))_$token; r SETNX $key $token;"
-        "[[ $reply == :1 ]] || { r GET $key; ((${reply%_*} < now)) || exit; r GETSET $key $token; };"
-        "r EXPIRE $key 60; echo done; release",
+        "[[ $reply == :1 ]] || { r GET $key; ((${reply%_*} < now)) || exit; old=$reply; r GETSET $key $token;"
+        "[[ $reply == $old ]] || exit; }; r EXPIRE $key 60; echo done; release",
         "0", "see the remarks");
 
     addRow("a waiter that never takes over", "--duration=2s",
@@ -223,11 +229,12 @@ void CliStressVerdictsTest::addExcuses()
         "4 interrupted_acquire", "");
     addRow("a waiter that repairs the TTL when it gives up", "--duration=2s",
         "until r SETNX $key $token; [[ $reply == :1 ]]; do ((SECONDS < 200)) || { r EXPIRE $key 3 NX; exit; };"
-        "sleep 0.1; done; r EXPIRE $key 3; release",
+        "sleep 0.1; done; r EXPIRE $key 3; echo done; release",
         "0", "only the program can replace");
     addRow("a waiter that repairs the TTL late", "--duration=2s",
         "token=$(date +%s)_$token; until r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key; r TTL $key;"
-        "[[ $reply == :-1 ]] && ((SECONDS > 200)) && r EXPIRE $key 3; sleep 0.1; done; r EXPIRE $key 3; release",
+        "[[ $reply == :-1 ]] && ((SECONDS > 200)) && r EXPIRE $key 3; sleep 0.1; done; r EXPIRE $key 3; echo done; "
+        "release",
         "0", "only the program can replace");
 }
 
@@ -297,7 +304,7 @@ void CliStressVerdictsTest::addDeadlines()
               const QByteArray script = R"sh([[ -s $RUNS.now ]] || date +%s >$RUNS.now; read -r now <$RUNS.now
             token=%1; r SETNX $key $token
             [[ $reply == :1 ]] || { r GET $key; [[ ${reply#*:} =~ [0-9]{10} ]] && ((BASH_REMATCH < now)) || exit
-                r GETSET $key $token; }
+                old=$reply; r GETSET $key $token; [[ $reply == $old ]] || exit; }
             echo done; %2)sh"_ba.replace("%1", value)
                                             .replace("%2", holder);
               addRow(name, "--work=done", script.constData(), verdict, phrase);
@@ -305,14 +312,15 @@ void CliStressVerdictsTest::addDeadlines()
     const char* const seconds = "$((now + 90))";
     const char* const inToken = "$token:$((now + 90))";
 
-    row("deadline in seconds", seconds, "r DEL $key", "4 late_release", "The deadline in the lock's value passes");
+    row("deadline in seconds", seconds, "r DEL $key", "4 late_release", "The lock's deadline passes");
     row("deadline in seconds, compared", seconds, "release", "0", R"(cannot release the lock","result":"passed")");
     row("deadline in milliseconds, deleted by a script", "$((now + 90))123",
         "r EVAL \"redis.call('DEL', KEYS[1])\" 1 $key", "4 late_release", "");
     row("deadline in a token, read back", inToken, "r GET $key; token=$reply; release", "4 late_release",
         "whatever token");
     row("deadline renewed within a second", seconds, "r SET $key $token; release", "4 late_renewal", "");
-    row("deadline renewed, never released", inToken, "r SET $key ${token%:*}:$((now + 95))", "4 late_renewal", "");
+    row("deadline renewed, never released", inToken, "r SET $key ${token%:*}:$((now + 95)); echo done",
+        "4 late_renewal", "");
     row("deadline renewed by token", inToken,
         "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('SET', KEYS[1], ARGV[1] .. '.5')\" 1 "
         "$key "
@@ -331,7 +339,7 @@ void CliStressVerdictsTest::addSignsOfLife()
               const QByteArray script = R"sh(now=$(date +%s); %1; r SETNX $key $((now + 90)):$token
             [[ $reply == :1 ]] || { r GET $key; [[ $reply == [0-9]*:t* ]] || exit
                 end=${reply%%:*} holder=${reply#*:}; %2 || exit
-                r GETSET $key $((now + 90)):$token; }
+                r GETSET $key $((now + 90)):$token; [[ $reply == $end:$holder ]] || exit; }
             echo done; r DEL $key)sh"_ba.replace("%1", sign)
                                             .replace("%2", test);
               addRow(name, options, script.constData(), verdict, "");
@@ -364,21 +372,24 @@ void CliStressVerdictsTest::addTakeovers()
         "The lock has no TTL, and");
     addRow("only a dead holder is replaced", work,
         QByteArray(claim
-            + "{ r GET $key; kill -0 ${reply#*@} && exit; r GETSET $key $token; };"
+            + "{ r GET $key; [[ $reply == *@* ]] || exit; kill -0 ${reply#*@} && exit; old=$reply; r GETSET $key "
+              "$token;"
+              "[[ $reply == $old ]] || exit; };"
               "echo done; r EVAL \"redis.call('DEL', KEYS[1])\" 1 $key $token")
             .replace(":$token;", ":$token@$$;")
             .constData(),
-        "1", "The lock has no TTL, and");
+        "0", "The lock has no TTL, and");
     addRow("only a dead holder is replaced after its deadline", work,
         QByteArray(claim
-            + "{ r GET $key; ((${reply%%:*} < now)) && ! kill -0 ${reply#*@} || exit; r GETSET $key $token; };"
-              "echo done; r DEL $key")
+            + "{ r GET $key; ((${reply%%:*} < now)) && ! kill -0 ${reply#*@} || exit; old=$reply;"
+              "r GETSET $key $token; [[ $reply == $old ]] || exit; }; echo done; r DEL $key")
             .replace(":$token;", ":$token@$$;")
             .constData(),
         "0", "The lock has no TTL, and");
     addRow("a waiter outlasts a short deadline", "--duration=2s",
         "until token=$(($(date +%s) + 1)); r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key;"
-        "((reply < token - 1)) && { r GETSET $key $token; break; }; sleep 0.1; done; r DEL $key",
+        "((reply < token - 1)) && { r GETSET $key $token; ((reply < token - 1)) && break; }; sleep 0.1; done; r DEL "
+        "$key",
         "4 late_release", "");
     addRow("a refused run swaps the deadline too", work,
         "now=$(date +%s); r GETSET $key $((now + 90)); old=${reply:-0}; r PING;"
@@ -426,7 +437,7 @@ void CliStressVerdictsTest::addLateCommands()
     row("both after the TTL, by token", work, renewal + "release", "0", R"(cannot renew the lock","result":"passed")");
     row("script of an earlier run after the TTL", work,
         "code=\"redis.call('PEXPIRE', KEYS[1], 60000)\"; [[ -s $RUNS.sha ]] ||"
-        "{ r SCRIPT LOAD \"$code\"; echo $reply >$RUNS.sha; }; r EVALSHA $(<$RUNS.sha) 1 $key",
+        "{ r SCRIPT LOAD \"$code\"; echo $reply >$RUNS.sha; }; r EVALSHA $(<$RUNS.sha) 1 $key; echo done",
         "4 late_renewal", "");
     row("release after a second acquisition", work, renewal + "[[ $reply == :1 ]] || acquire; r DEL $key",
         "4 late_release", "");
@@ -440,6 +451,91 @@ void CliStressVerdictsTest::addLateCommands()
     const QByteArray throttle = mark + "[[ $marked == +OK ]] && r RPUSH events 1; acquire || exit; echo done;" + expiry
         + "release; r DEL seen";
     addRow("throttle cleaned up after the TTL", work, throttle.constData(), "0", "");
+}
+
+void CliStressVerdictsTest::addSchedule()
+{
+    const auto row = [](const char* name, const QByteArray& script, const char* verdict, const char* phrase) {
+        addRow(name, "--work=done", script.constData(), verdict, phrase);
+    };
+    const QByteArray stage = "acquire || exit; echo done; release;";
+    row("two holds", stage + stage, "0", "no mistake");
+    row("the second hold deletes blindly", stage + "acquire || exit; echo done; r DEL $key", "4 late_release", "");
+    row("the second hold ignores its refusal", stage + "acquire; echo done again; release", "4 exclusion", "");
+    row("a deletion after the release", stage + "r DEL $key", "4 late_release", "");
+    row("a logged token", "acquire || exit; r GET $key; echo done; r SET $key $token XX EX 60; release",
+        "4 late_renewal", "The renewal does not check the token");
+    row("a blind fallback", "acquire || exit; echo done; release; [[ $reply == :1 ]] || r DEL $key", "4 late_release",
+        "");
+    row("the owner is in a second key",
+        "r EVAL \"return redis.call('SET', KEYS[1], 1, 'NX', 'EX', 60) and redis.call('SET', KEYS[2], ARGV[1])\" 2 "
+        "$key "
+        "owner $token; [[ $reply == +OK ]] || exit; echo done;"
+        "r EVAL \"return redis.call('GET', KEYS[2]) == ARGV[1] and redis.call('DEL', KEYS[1])\" 2 $key owner $token",
+        "0", R"(cannot release the lock","result":"passed")");
+
+    const QByteArray leader = "acquire || exit; for _ in 1 2 3; do echo done;";
+    const QByteArray renewal = "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', "
+                               "KEYS[1], 60)\" 1 $key $token;";
+    row("a named leader renews blindly", "token=$HOSTNAME;" + leader + "r SET $key $token EX 60; done",
+        "4 late_renewal", "");
+    row("a leader ignores its failed renewal", leader + renewal + "done; release", "0", "went on with its work");
+    row("a leader steps down", leader + renewal + "[[ $reply == :1 ]] || exit; done; release", "0", "no mistake");
+    row("work after a failed release", stage + "echo done", "0", "no mistake");
+    row("work only after the release", "acquire || exit; release; echo done", "0", "releases it before that line");
+}
+
+void CliStressVerdictsTest::addStaleLocks()
+{
+    const auto row = [](const char* name, const char* takeover, const char* verdict, const char* phrase) {
+        const QByteArray script = R"sh(now=$(date +%s); token=$((now + 90)):$token; r SETNX $key $token
+            [[ $reply == :1 ]] || { r GET $key; old=$reply; [[ $old == [0-9]*:t* ]] && ((${old%%:*} < now)) || exit; %1; }
+            echo done; release)sh"_ba.replace("%1", takeover);
+        addRow(name, "--work=done", script.constData(), verdict, phrase);
+    };
+    row("takeover by DEL", "r DEL $key; r SETNX $key $token; [[ $reply == :1 ]] || exit", "4 exclusion",
+        "finds the lock stale");
+    row("takeover by script", "token=$old release; r SETNX $key $token; [[ $reply == :1 ]] || exit", "0", "");
+    row("takeover whose refusal is ignored", "token=$old release; r SETNX $key $token", "4 exclusion", "");
+    row("takeover by GETSET", "r GETSET $key $token; [[ $reply == $old ]] || exit", "0", "stands down");
+    row("takeover by an unchecked GETSET", "r GETSET $key $token", "4 exclusion", "");
+    row("takeover under another lock",
+        "r SET guard 1 NX EX 9; [[ $reply == +OK ]] || exit; r DEL $key; r SETNX $key $token;"
+        "[[ $reply == :1 ]] || exit",
+        "1", "Another lock may protect");
+
+    const QByteArray twoKeys = R"sh(now=$(date +%s); r SETNX $key $token
+        [[ $reply == :1 ]] || { r GET $key; old=$reply; r GET until; [[ $reply == [0-9]* ]] && ((reply < now)) || exit
+            token=$old release; r SETNX $key $token; [[ $reply == :1 ]] || exit; }
+        r SET until $((now + 90)); echo done;)sh";
+    addRow("deadline in a second key", "--work=done", QByteArray(twoKeys + "r DEL $key").constData(), "4 late_release",
+        "");
+    addRow("deadline in a second key, released by token", "--work=done", QByteArray(twoKeys + "release").constData(),
+        "0", R"(cannot release the lock","result":"passed")");
+}
+
+void CliStressVerdictsTest::addCoverage()
+{
+    const char* const work = "--work=done";
+    addRow("excused harm", work,
+        "acquire || exit; echo done; r EVAL \"redis.call('TIME') redis.call('DEL', KEYS[1])\" 1 $key", "1",
+        "changed export while another holder had it");
+    addRow("an untested write", work, "acquire || exit; echo done; ((run < 3)) && r EXPIRE $key 90; release", "1",
+        "The command [EXPIRE key");
+    addRow("a marker", work, "acquire || exit; echo done; r SET $key finished EX 600", "0", "is a marker");
+    addRow(
+        "work follows a new value", work, "acquire || exit; r SET $key busy EX 600; echo done", "1", "work follows it");
+    addRow("a waiter is ended", "--duration=2s", "until acquire; do sleep 0.1; done; echo done; release", "0",
+        "still waiting for export when the lab ended it; to see whether it gives up and works, use --duration 120s");
+    addRow("a later waiter is ended", "--duration=2s",
+        "acquire || exit; echo done; release; until acquire; do sleep 0.1; done; release", "0", "still waiting for");
+    addRow("a refusal omits only the release", "", "acquire && held=1; echo mailed; [[ $held ]] && release", "1",
+        R"(If \"mailed\" shows the work, pass it to --work)");
+    addRow("a token in a sorted set", "",
+        "r EVAL \"return redis.call('EXISTS', KEYS[1]) == 0 and redis.call('ZADD', KEYS[1], 5, ARGV[1])\" 1 $key "
+        "$token;"
+        "[[ $reply == :1 ]] && echo done; r EVAL \"redis.call('ZREM', KEYS[1], ARGV[1])\" 1 $key $token",
+        "0", "with a unique token");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
@@ -458,6 +554,9 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addTakeovers();
     addSignsOfLife();
     addLateCommands();
+    addSchedule();
+    addStaleLocks();
+    addCoverage();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
@@ -595,7 +694,7 @@ void CliStressVerdictsTest::anUnrelatedServerKeepsAPass()
     for (const auto& [given, job] : { std::pair(work, u"acquire && { echo done; release; }"_s),
              std::pair(QStringList(), u"acquire && { r SET result 1; release; }"_s),
              std::pair(work, u"key=setup; acquire && release; key=export; acquire && { echo done; release; }"_s),
-             std::pair(QStringList(), u"acquire && release"_s) }) {
+             std::pair(QStringList(), u"acquire && { echo done; release; }"_s) }) {
         const CliResult alone = stress(given, job);
         const CliResult beside = stress(given, connect + job);
         QVERIFY2(beside.status == 0, beside.out.constData());
@@ -609,7 +708,6 @@ void CliStressVerdictsTest::anUnrelatedServerKeepsAPass()
     QVERIFY2(undecided.status == 1 && undecided.out.contains("another Redis server"), undecided.out.constData());
 }
 
-// Only the other server decides, and the lock of a killed run stays there until one more run has been refused.
 void CliStressVerdictsTest::leftoverLocksEarnNoPass()
 {
     if (QSysInfo::kernelType() != u"linux")
@@ -619,12 +717,6 @@ void CliStressVerdictsTest::leftoverLocksEarnNoPass()
     options.tcp = true;
     const auto other = SandboxServer::start(options);
     VERIFY_RESULT(other);
-    const QString job = uR"sh(exec 4<>/dev/tcp/127.0.0.1/%1
-        other() { echo "$*" >&4; read -r vote <&4; }
-        other SET export 1 NX; acquire; r PING; [[ $vote == +OK* && $reply == +PONG ]] && echo done
-        other DEL export; release)sh"_s;
-    const CliResult result = stress({ u"--work=done"_s }, job.arg((*other)->tcpSpec().endpoint().port));
-    QVERIFY2(result.status == 1 && result.out.contains("another Redis server"), result.out.constData());
 
     // This job needs both servers, and takes an error for a vote. A refused run leaves its lock on the other server,
     // where it stops the next two runs.

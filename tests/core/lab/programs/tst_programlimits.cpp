@@ -26,6 +26,7 @@ private Q_SLOTS:
     void theRecordedCommandsAreLimited();
     void theServersMemoryIsLimited();
     void oneGroupDoesNotUseUpTheKeys();
+    void anUntestedGroupPreventsAPass();
     void aFixedPortIsOnlyOnLocalhost();
 
 private:
@@ -127,6 +128,13 @@ void ProgramLimitsTest::oneGroupDoesNotUseUpTheKeys()
     const ProgramReport report = reportOf(job(u"orders plain-del"_s), { .keys = 2 });
     QCOMPARE(report.result(), CheckResult::Failed);
     QVERIFY(report.checks.last().cause.contains(u"Only 2 of the 4"));
+}
+
+void ProgramLimitsTest::anUntestedGroupPreventsAPass()
+{
+    const ProgramReport report = reportOf(job(u"orders"_s), { .keys = 1 });
+    QVERIFY2(report.obstacle.contains(u"Only 1 of the 4"), qPrintable(programHeadline(report)));
+    QCOMPARE(reportOf(job(u"orders"_s), { .keys = 2 }).result(), CheckResult::Passed);
 }
 
 void ProgramLimitsTest::aFixedPortIsOnlyOnLocalhost()

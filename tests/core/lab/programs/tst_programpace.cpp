@@ -188,6 +188,10 @@ void ProgramPaceTest::aWaiterGetsTimeToGiveUp()
     pace.noteCommand(step(2500ms), true);
     QCOMPARE(pace.deadline(), at(16s));
     QVERIFY(!pace.isAnswered());
+
+    ProgramPace patient = triggered({ .hasWork = true, .duration = 60s, .attempt = step(0s).shape });
+    patient.noteCommand(step(1s), true);
+    QCOMPARE(patient.deadline(), at(61s));
 }
 
 void ProgramPaceTest::aRefusedRunOutlastsAShortDuration()

@@ -110,9 +110,11 @@ void StressOutcomeTest::exitCodes_data()
     row("remark", "own strict stalled", 1);
     row("passed", "own strict habit", 5);
 
-    row("failed", "own", 0);
+    row("failed", "own", 4);
+    row("failed", "own compare", 0);
+    row("overlap", "own compare", 4);
     row("failed", "own expect-held", 0);
-    row("failed", "own stalled", 1);
+    row("failed", "own stalled", 4);
     row("failed", "own expect-violated", 1);
     row("failed", "own violation expect-violated", 0);
     row("overlap", "own", 4);
@@ -136,7 +138,7 @@ void StressOutcomeTest::exitCodes()
     if (facts.contains("stalled"))
         outcome.load = StressVerdict::Stalled;
 
-    StressExpectation expectation { {}, facts.contains("own"), facts.contains("strict") };
+    StressExpectation expectation { {}, facts.contains("own"), facts.contains("strict"), facts.contains("compare") };
     if (facts.contains("expect-"))
         expectation.verdict = facts.contains("expect-held") ? StressVerdict::Held : StressVerdict::Violated;
     QCOMPARE(stressExitCode(outcome, expectation), code);
@@ -152,7 +154,7 @@ void StressOutcomeTest::aComparisonRunsTheChecksOnceAndCountsThem()
     comparison.strategies[0].add(RunFigures::of(reportWith({ "passed" })));
     comparison.strategies[1].add(RunFigures::of(reportWith({ "failed" })));
     comparison.strategies[1].add(RunFigures::of(reportWith({})));
-    QCOMPARE(stressExitCode(StressOutcome::of(comparison), { {}, true, false }), 0);
+    QCOMPARE(stressExitCode(StressOutcome::of(comparison), { {}, true, false, true }), 0);
     QCOMPARE(stressExitCode(StressOutcome::of(comparison), { {}, true, true }), 4);
     QCOMPARE(casesOf(comparisonToJUnit(comparison, {})).value(u"failed"_s).value(0), u"failure");
 }

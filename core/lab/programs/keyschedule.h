@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/keyexclusion.h"
+#include "lab/programs/scheduleposition.h"
+
+namespace lockscope {
+
+/// The runs in which another holder gets a lock just before one of the commands on it. One thread.
+class KeySchedule : private KeyUnderTest {
+public:
+    /// `exclusion` has found a lock, and outlives this object.
+    KeySchedule(const KeyUnderTest& key, KeyExclusion& exclusion)
+        : KeyUnderTest(key)
+        , m_exclusion(exclusion)
+    {
+    }
+
+    /// The distinct commands before which the lock can pass to another holder, apart from the first attempt, which
+    /// KeyExclusion has tested.
+    Task<SchedulePositions> findPositions();
+    /// One outcome for each position that a run has reached.
+    Task<QList<ScheduleOutcome>> run(SchedulePositions positions);
+
+private:
+    /// What a run did about a stale lock.
+    enum class Takeover : quint8 { Missed, Refused, Made };
+
+    Task<Takeover> offerStale(SnapshotKey lock, bool isAlive, ProgramTrace& trace);
+    Task<bool> passesFromLiveHolder(SchedulePosition position);
+    Task<bool> runUpTo(ProgramRun& run, SchedulePosition position);
+    /// Returns what repeatMissedRuns() expects.
+    Task<QString> meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes);
+    /// Returns false if the other holder's lock may have expired during a command.
+    Task<bool> follow(ProgramRun& run, ScheduleOutcome& outcome);
+    Task<> renewOtherHolder();
+
+    KeyExclusion& m_exclusion;
+};
+
+/// The check that a command with this role belongs to.
+[[nodiscard]] ProgramCheck checkOfRole(SchedulePosition::Role role);
+
+} // namespace lockscope

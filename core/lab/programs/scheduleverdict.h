@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/keyexclusion.h"
+#include "lab/programs/scheduleposition.h"
+
+namespace lockscope {
+
+/// Judges the runs of a lock's schedule by two invariants: the other holder's lock never changes, and a refused run
+/// does no work. It then names the check and the cause of each run that broke one. No I/O; one thread.
+class ScheduleVerdict : private KeyUnderTest {
+public:
+    /// `exclusion` has found a lock. `longest` is the fullest hold of any undisturbed run. Both outlive this object.
+    ScheduleVerdict(const KeyUnderTest& key, KeyExclusion& exclusion, const ProgramHold& longest)
+        : KeyUnderTest(key)
+        , m_exclusion(exclusion)
+        , m_longest(longest)
+    {
+    }
+
+    /// For the run of KeyExclusion, which met the other holder at its first attempt.
+    void judgeFirstAttempt();
+    /// Returns the positions of the runs that failed a check.
+    SchedulePositions judge(const QList<ScheduleOutcome>& outcomes);
+
+private:
+    // These return whether a check has failed.
+    bool judgeWork(const ScheduleOutcome& outcome);
+    bool judgeHarmOfAttempt(const ScheduleOutcome& outcome);
+    bool judgeHarmOfRefusedRun(const ScheduleOutcome& outcome);
+    bool judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
+    void convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
+
+    /// Reports a write that may change any holder's key, and returns whether it is one.
+    bool isMarkerWrite(const SchedulePosition& write);
+    /// Whether runs delete the key only after its expiry, and it guards no printed work or lies inside another lock.
+    [[nodiscard]] bool isOnlyCleanedUp() const;
+    /// Whether the key is released, or renewed more than once, in an undisturbed run.
+    [[nodiscard]] bool isLease() const;
+    /// Whether the run printed the work, or made a write that a refused run omits.
+    [[nodiscard]] bool worksBetween(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;
+    /// Reports a swap after which the run stood down, and returns whether the harm was one.
+    bool isLostSwap(const ScheduleOutcome& outcome);
+    /// Blocks `check`, because the harm has another explanation than a mistake.
+    void excuse(ProgramCheck check, const ScheduleOutcome& outcome, const QString& explanation);
+
+    KeyExclusion& m_exclusion;
+    const ProgramHold& m_longest;
+    bool m_hasNotedHost = false;
+};
+
+} // namespace lockscope
