@@ -68,12 +68,22 @@ QString withOneGap(const QString& text, const QList<qsizetype>& positions, qsize
     for (qsizetype other = 0; other < count && !hasNoEnd; ++other)
         head = rankOf(other) > rankOf(head) ? other : head;
 
+    // Two tokens must not look equal, so a difference in the middle takes the place of the end.
+    const bool hidesDifference = count > 0 && !positions.isEmpty() && rankOf(head).first == 0;
+    if (hidesDifference)
+        head = count / 3;
+    const qsizetype lastStart = text.size() - (count - head);
+    const qsizetype endStart
+        = hidesDifference ? std::min(positions.constFirst() - (count - head) / 2, lastStart) : lastStart;
+
     QString start = text.first(head);
-    QString end = text.last(count - head);
+    QString end = text.sliced(std::max(endStart, head), count - head);
     if (!start.isEmpty() && start.back().isHighSurrogate())
         start.chop(1);
     if (!end.isEmpty() && end.front().isLowSurrogate())
         end.remove(0, 1);
+    if (!end.isEmpty() && end.back().isHighSurrogate())
+        end.chop(1);
     return start + u'\u2026' + end;
 }
 

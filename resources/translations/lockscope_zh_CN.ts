@@ -9909,10 +9909,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>--like 和 --%1 不能同时使用</translation>
     </message>
     <message>
-        <source>With these options, a failed check changes the exit code only with --fail-on-findings.</source>
-        <translation>使用这些选项时，只有加上 --fail-on-findings，失败的检查才会改变退出码。</translation>
-    </message>
-    <message>
         <source>Load:</source>
         <translation>负载：</translation>
     </message>
@@ -10355,6 +10351,34 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>use &apos;manual bash&apos;, &apos;manual zsh&apos; or &apos;manual fish&apos; for a completion script, and &apos;manual man&apos; for the man page</source>
         <translation>请使用 &apos;manual bash&apos;、&apos;manual zsh&apos; 或 &apos;manual fish&apos; 获取补全脚本，使用 &apos;manual man&apos; 获取 man 手册页</translation>
+    </message>
+    <message>
+        <source>multi-lock</source>
+        <translation>联锁</translation>
+    </message>
+    <message>
+        <source>With --expect, a failed check changes the exit code only with --fail-on-findings.</source>
+        <translation>使用 --expect 时，只有加上 --fail-on-findings，失败的检查才会改变退出码。</translation>
+    </message>
+    <message>
+        <source>not released</source>
+        <translation>未释放</translation>
+    </message>
+    <message>
+        <source>The holder is running, and may have begun another job. Continue anyway? Type yes: </source>
+        <translation>持有者仍在运行，并且可能已开始另一项任务。仍要继续吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>These holders are running, and may have begun other jobs. Include their locks anyway? Type yes: </source>
+        <translation>这些持有者仍在运行，并且可能已开始其他任务。仍要包含它们的锁吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>Check failed: %1. %2</source>
+        <translation>检查失败：%1。%2</translation>
+    </message>
+    <message>
+        <source>Nothing was released: %1. The current hold is shown.</source>
+        <translation>未释放任何锁：%1。现在显示的是当前的持有。</translation>
     </message>
 </context>
 <context>
@@ -17060,10 +17084,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>
-        <source>The holder&apos;s thread also holds these locks, which are not selected: %1. If they are parts of the same multi-lock, select them too, or the waiters stay blocked.</source>
-        <translation>持有者的线程还持有以下未被选中的锁：%1。如果它们属于同一个联锁，请一并选中，否则等待者会一直阻塞。</translation>
-    </message>
-    <message>
         <source>A client acquired the lock within %1, but its token could not be read in time.</source>
         <translation>有客户端在 %1内获取了该锁，但未能及时读取其令牌。</translation>
     </message>
@@ -17103,6 +17123,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The lock was acquired by %2 after %1.</source>
         <translation>%1 后，%2 获取了该锁。</translation>
+    </message>
+    <message>
+        <source>Lockscope cannot watch this key for writes (CLIENT TRACKING, WATCH), and can check only the token. If the holder acquires the lock again with the same token, that hold is not detected.</source>
+        <translation>Lockscope 无法监视对此键的写入（CLIENT TRACKING、WATCH），只能检查令牌。如果持有者用相同的令牌再次获取该锁，将无法发现这次新的持有。</translation>
+    </message>
+    <message>
+        <source>If this lock is part of a multi-lock, the other parts stay held. This filter selects all locks of the thread: %1</source>
+        <translation>如果此锁是联锁的一部分，其他部分仍会被持有。以下筛选条件可选中该线程的所有锁：%1</translation>
     </message>
 </context>
 <context>
@@ -19979,10 +20007,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
     </message>
     <message>
-        <source>the lock was reacquired or renewed with the same token after you selected it</source>
-        <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
-    </message>
-    <message>
         <source>; the lock is not held by this request</source>
         <translation>；此请求未持有该锁</translation>
     </message>
@@ -20109,6 +20133,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>another client acquired the lock while it was being read; nothing was released</source>
         <translation>读取期间另一个客户端获取了此锁；未释放任何锁</translation>
+    </message>
+    <message>
+        <source>the lock was renewed or acquired again with the same token after you selected it</source>
+        <translation>在你选择之后，该锁已用相同的令牌续期或被再次获取</translation>
+    </message>
+    <message>
+        <source>the hold that you selected has ended, and the lock was acquired again with the same token</source>
+        <translation>你选择的那次持有已结束，该锁已用相同的令牌被再次获取</translation>
+    </message>
+    <message>
+        <source>the connection that watched the lock was lost, so the lock may have been renewed or acquired again with the same token</source>
+        <translation>监视该锁的连接已断开，因此该锁可能已用相同的令牌续期或被再次获取</translation>
+    </message>
+    <message>
+        <source>the lock was renewed or acquired again %1 ago, with the same token</source>
+        <translation>该锁在 %1前用相同的令牌续期或被再次获取</translation>
     </message>
 </context>
 <context>
@@ -20350,10 +20390,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果此哈希的每个字段都是独立的锁，客户端会忽略你的字段，而且其 TTL 也会作用于它们的锁</translation>
     </message>
     <message>
-        <source>rueidislock needs only the first two of its three keys, so its clients would ignore this one. Acquire rueidislock:0:NAME instead</source>
-        <translation>rueidislock 只需要三个键中的前两个，其客户端会忽略此键。请改为获取 rueidislock:0:NAME</translation>
-    </message>
-    <message>
         <source>sidekiq-unique-jobs keeps its holders in DIGEST:LOCKED, so its jobs may ignore this key</source>
         <translation>sidekiq-unique-jobs 将持有者保存在 DIGEST:LOCKED 中，其任务可能忽略此键</translation>
     </message>
@@ -20436,6 +20472,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1. These libraries are possible: %2</source>
         <translation>%1。可选的锁组件：%2</translation>
+    </message>
+    <message>
+        <source>rueidislock and valkeylock need only the first two of their three keys, so their clients would ignore this one. Acquire rueidislock:0:NAME or valkeylock:0:NAME instead</source>
+        <translation>rueidislock 和 valkeylock 只需要三个键中的前两个，因此其客户端会忽略这个键。请改为获取 rueidislock:0:NAME 或 valkeylock:0:NAME</translation>
     </message>
 </context>
 <context>
@@ -22190,6 +22230,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Status</source>
         <translation>状态</translation>
     </message>
+    <message>
+        <source>renewed or acquired again</source>
+        <translation>已续期或被再次获取</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseMessage</name>
@@ -23308,10 +23352,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>键名形似信号量，且值为数字</translation>
     </message>
     <message>
-        <source>a key prefixed with &apos;rueidislock:&apos; that has a 24-byte value and a TTL</source>
-        <translation>键的前缀为“rueidislock:”，值为 24 字节，且有 TTL</translation>
-    </message>
-    <message>
         <source>a Kombu key that contains a UUID</source>
         <translation>Kombu 的键，值为 UUID</translation>
     </message>
@@ -23854,6 +23894,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>a dogpile.cache key that contains a UUID</source>
         <translation>包含 UUID 的 dogpile.cache 键</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;rueidislock:&apos; or &apos;valkeylock:&apos; that has a 24-byte value and a TTL</source>
+        <translation>以 &apos;rueidislock:&apos; 或 &apos;valkeylock:&apos; 为前缀、值为 24 字节且有 TTL 的键</translation>
+    </message>
+    <message>
+        <source>a key named PREFIX:I:NAME, where I numbers its copies, that has 24 random bytes and a TTL</source>
+        <translation>名为 PREFIX:I:NAME（I 是副本编号）、值为 24 个随机字节且有 TTL 的键</translation>
     </message>
 </context>
 <context>
@@ -27653,10 +27701,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>拒绝不会改变程序在 Redis 中的行为，因此此键可能是缓存。</translation>
     </message>
     <message>
-        <source>A refused run changes the key, but it may be extending a cooldown or replacing a stale lock.</source>
-        <translation>被拒绝的实例修改了此键，但它可能是在延长冷却期或替换失效的锁。</translation>
-    </message>
-    <message>
         <source>Redis never expires this key. After a crash, it blocks other runs unless the program replaces it.</source>
         <translation>Redis 不会使此键过期。崩溃后，除非程序替换此键，否则其他实例会一直被阻塞。</translation>
     </message>
@@ -27671,14 +27715,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The TTL is set by a second command. A crash before it leaves a lock that only the program can replace.</source>
         <translation>TTL 由第二条命令设置。在此之前崩溃会留下一把只有程序才能替换的锁。</translation>
-    </message>
-    <message>
-        <source>No second run acquired the lock after it had expired.</source>
-        <translation>锁过期后，没有第二个实例获取该锁。</translation>
-    </message>
-    <message>
-        <source>The delayed command did not run while the second run held the lock.</source>
-        <translation>被延迟的命令未能在第二个实例持有锁期间执行。</translation>
     </message>
     <message>
         <source>The result may depend on the time that the lab skipped.</source>
@@ -27865,10 +27901,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 发现锁空闲。</translation>
     </message>
     <message>
-        <source>%1 overwrites the lock.</source>
-        <translation>%1 覆盖了锁。</translation>
-    </message>
-    <message>
         <source>The printed work may depend on another lock, or the run may count as the same holder.</source>
         <translation>输出的工作可能依赖另一把锁，或者该次运行可能被视为同一持有者。</translation>
     </message>
@@ -28005,10 +28037,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>下一次运行的示例：</translation>
     </message>
     <message>
-        <source>The deadline in the lock&apos;s value passes.</source>
-        <translation>锁的值中记录的截止时间已过。</translation>
-    </message>
-    <message>
         <source>The program accepts whatever token it finds in Redis, so it changes the next holder&apos;s lock.</source>
         <translation>程序接受它在 Redis 中读到的任何令牌，因此会修改下一个持有者的锁。</translation>
     </message>
@@ -28071,10 +28099,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The first run acquired %1, but later runs missed it. If that is intended, exclude the key with --ignore. %2</source>
         <translation>第一次运行获取了 %1，但之后的运行都没有获取。如果这是预期行为，请用 --ignore 排除该键。%2</translation>
-    </message>
-    <message>
-        <source>The check %1 failed once for %2, and later runs could not decide it. Make sure that every run has the same work to do.</source>
-        <translation>%2 的检查 %1 失败了一次，而之后的运行无法判定。请确保每次运行都有相同的工作可做。</translation>
     </message>
     <message>
         <source>This happened in only one of three attempts: %1</source>
@@ -28285,10 +28309,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>被拒绝后程序仍继续写入</translation>
     </message>
     <message>
-        <source>The lock has no TTL, and no run was seen to take it over because of a time in its value.</source>
-        <translation>该锁没有 TTL，也未发现任何运行因其值中的时间而接管它。</translation>
-    </message>
-    <message>
         <source>Holders on one host share a token</source>
         <translation>同一主机上的持有者共用一个令牌</translation>
     </message>
@@ -28355,6 +28375,114 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The run ended before these faults did: %1. It caused no violations until then. Use a longer run to test the recovery.</source>
         <translation>运行在以下故障结束之前就已结束：%1。在此之前没有出现违规。请延长运行时间以测试恢复过程。</translation>
+    </message>
+    <message>
+        <source>The work is printed after the release</source>
+        <translation>工作在释放之后才输出</translation>
+    </message>
+    <message>
+        <source>The lock may not cover the work, because the program releases it before that line.</source>
+        <translation>程序在输出该行之前就释放了锁，因此锁可能没有覆盖这项工作。</translation>
+    </message>
+    <message>
+        <source>Wait for the work before the release, or match a line that is printed during the hold.</source>
+        <translation>请等工作完成后再释放，或匹配持有期间输出的一行。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL, and no run was seen to take it over from a live holder.</source>
+        <translation>该锁没有 TTL，也未发现任何运行从存活的持有者手中接管它。</translation>
+    </message>
+    <message>
+        <source>The command [%1] was not tested.</source>
+        <translation>命令 [%1] 未经测试。</translation>
+    </message>
+    <message>
+        <source>The command did not run while the other holder had the lock.</source>
+        <translation>该命令没有在另一持有者持有锁期间执行。</translation>
+    </message>
+    <message>
+        <source>A run that is refused %1 omits no line and no other write of a holder, so the lab cannot tell whether the lock stops the work.</source>
+        <translation>获取 %1 被拒绝的运行没有省略持有者的任何输出行或其他写入，因此实验室无法判断该锁是否能阻止工作。</translation>
+    </message>
+    <message>
+        <source>If &quot;%1&quot; shows the work, pass it to --work.</source>
+        <translation>如果“%1”表示工作已完成，请将它传给 --work。</translation>
+    </message>
+    <message>
+        <source>If &quot;%1&quot; shows the work, enter it in “Work”.</source>
+        <translation>如果“%1”表示工作已完成，请将它填入“工作”。</translation>
+    </message>
+    <message>
+        <source>The check %1 failed once for %2, and later runs did not repeat that. Make sure that every run has the same work to do.</source>
+        <translation>%2 的检查 %1 失败了一次，而之后的运行没有重现。请确保每次运行都有相同的工作可做。</translation>
+    </message>
+    <message>
+        <source>This key is a marker, such as a cooldown or an idempotency key, which any run may change.</source>
+        <translation>此键是标记（例如冷却键或幂等键），任何运行都可以修改它。</translation>
+    </message>
+    <message>
+        <source>The work continues after a failed renewal</source>
+        <translation>续期失败后工作仍在继续</translation>
+    </message>
+    <message>
+        <source>A run whose renewal found another holder&apos;s lock went on with its work.</source>
+        <translation>某次运行在续期时遇到了另一持有者的锁，却继续了工作。</translation>
+    </message>
+    <message>
+        <source>Check the result of each renewal, and stop the work if the lock is lost.</source>
+        <translation>请检查每次续期的结果，并在锁丢失时停止工作。</translation>
+    </message>
+    <message>
+        <source>The command [%1] changed %2 while another holder had it, so %3 is undecided.</source>
+        <translation>命令 [%1] 在另一持有者持有 %2 期间修改了它，因此无法判定 %3。</translation>
+    </message>
+    <message>
+        <source>A run that loses a takeover overwrites the lock</source>
+        <translation>接管失败的运行会覆盖锁</translation>
+    </message>
+    <message>
+        <source>The run stands down after its GETSET, but the holder&apos;s value is gone.</source>
+        <translation>该次运行在 GETSET 之后放弃了，但持有者的值已经丢失。</translation>
+    </message>
+    <message>
+        <source>Another lock may protect this command, or the key may be a cache.</source>
+        <translation>此命令可能受另一把锁保护，或者此键可能是缓存。</translation>
+    </message>
+    <message>
+        <source>%1 finds the lock stale.</source>
+        <translation>%1 发现锁已失效。</translation>
+    </message>
+    <message>
+        <source>The refused run may have found that holder dead.</source>
+        <translation>被拒绝的运行可能认定该持有者已经终止。</translation>
+    </message>
+    <message>
+        <source>A former holder can extend the key</source>
+        <translation>前持有者可以延长此键</translation>
+    </message>
+    <message>
+        <source>The key is named after a period that ends before its TTL.</source>
+        <translation>此键以某个时间段命名，而该时间段在其 TTL 到期之前就已结束。</translation>
+    </message>
+    <message>
+        <source>The command may store a result, but work follows it.</source>
+        <translation>该命令可能是在保存结果，但其后还有工作。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s deadline passes.</source>
+        <translation>锁的截止时间已过。</translation>
+    </message>
+    <message>
+        <source>No check failed for %1.</source>
+        <translation>%1 没有检查失败。</translation>
+    </message>
+    <message>
+        <source>A refused run was still waiting for %1 when the lab ended it; to see whether it gives up and works, use --duration %2s.</source>
+        <translation>实验室结束一次被拒绝的运行时，它仍在等待 %1；要查看它是否会放弃等待并开始工作，请使用 --duration %2s。</translation>
+    </message>
+    <message>
+        <source>A refused run was still waiting for %1 when the lab ended it; to see whether it gives up and works, enter %2 s in “Run for”.</source>
+        <translation>实验室结束一次被拒绝的运行时，它仍在等待 %1；要查看它是否会放弃等待并开始工作，请在“运行时长”中输入 %2 秒。</translation>
     </message>
 </context>
 <context>
@@ -28997,6 +29125,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>New token</source>
         <translation>新令牌</translation>
+    </message>
+    <message>
+        <source>This lock is skipped: %1. To release the lock, select the new holder.</source>
+        <translation>已跳过此锁：%1。要释放该锁，请选择新的持有者。</translation>
     </message>
 </context>
 <context>
@@ -30739,6 +30871,21 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::WrittenHoldsBox</name>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Other locks that were renewed or acquired again: %L1</source>
+        <translation>其他已续期或被再次获取的锁：%L1</translation>
+    </message>
+    <message>
+        <source>Continue although the hol&amp;der may have begun another job</source>
+        <translation>即使持有者可能已开始另一项任务也继续(&amp;D)</translation>
     </message>
 </context>
 </TS>

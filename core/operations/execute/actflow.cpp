@@ -13,6 +13,7 @@
 #include "redis/luascript.h"
 
 #include <QPointer>
+#include <QVariant>
 
 #include <map>
 
@@ -28,6 +29,19 @@ const LuaScript& scriptOf(const QByteArray& source)
     if (found == scripts.end())
         found = scripts.emplace(source, LuaScript(source)).first;
     return found->second;
+}
+
+/// A NOSCRIPT error would put another round trip between the last check of a guarded hold and the action, so each
+/// connection sends such a script as text the first time.
+LuaScript guardedScriptOf(const QByteArray& source, Connection& connection)
+{
+    const LuaScript& script = scriptOf(source);
+    const QByteArray mark = "sentScript" + script.sha1();
+    if (connection.property(mark.constData()).isValid())
+        return script;
+
+    connection.setProperty(mark.constData(), true);
+    return script.asText();
 }
 
 } // namespace
@@ -82,8 +96,10 @@ void ActFlow::send(bool otherSlots)
         && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
         return sendWatched(*watcher, call);
 
+    const bool isWatched = m_result.target.guard && m_result.target.guard->watch;
     runScript(
-        m_connection, scriptOf(call.source), call.keys, call.arguments,
+        m_connection, isWatched ? guardedScriptOf(call.source, m_connection) : scriptOf(call.source), call.keys,
+        call.arguments,
         [self = QPointer(this), call](const Result<ReplyView>& reply) {
             if (self)
                 self->completeScript(call, reply);

@@ -114,7 +114,7 @@ void PinnedLocksTest::theyComeFirstInEveryView()
     QCOMPARE(keys(), "job:2 job:1");
     groupList(m_ui->window, ListGrouping::Holder);
     QCOMPARE(keys(), "job:2 job:1");
-    QVERIFY(m_model->rows().groupAt(1));
+    QVERIFY(m_model->rows().sections().sectionAt(1));
 }
 
 void PinnedLocksTest::aSearchIncludesThemOnlyIfTheyMatch()
