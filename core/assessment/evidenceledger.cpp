@@ -540,8 +540,9 @@ bool EvidenceLedger::isNotable(const LockRecord& record) const
         return (record.extras->rhythm || record.extras->doubts) && mayHaveProblem(record) && assess(record).isWarning();
     };
     const RenewalRhythm* rhythm = record.extras->rhythm.get();
-    const bool hasStoppedWithOthers = rhythm && rhythm->overdue > 0 && m_stops.stopOf(record.id) != unknownTime;
-    return isWaitedFor(record) || hasStoppedWithOthers
+    const bool isExplainedByOthers = rhythm && rhythm->overdue > 0
+        && (m_stops.stopOf(record.id) != unknownTime || m_stops.processRenewalOf(record.id) != unknownTime);
+    return isWaitedFor(record) || isExplainedByOthers
         || ((isOldWithoutTtl || (rhythm && rhythm->isSilent()) || isSilentOutlier(record) || hasWarning())
             && m_listed.size() < mostIdleEntries && record.hasToken && !isPossible(record));
 }
@@ -613,6 +614,7 @@ void EvidenceLedger::noteSilence(Tracked& entry, const LockRecord& record)
     const std::pair before(hold.silentAfter, hold.commonStopAt);
     hold.silentAfter = std::max(hold.silentAfter, rhythm->silentAfter);
     hold.commonStopAt = std::max(hold.commonStopAt, m_stops.stopOf(record.id));
+    hold.processRenewedAt = m_stops.processRenewalOf(record.id);
     if (before != std::pair(hold.silentAfter, hold.commonStopAt)) {
         entry.changedAt = m_clock.now();
         ++m_changes;

@@ -392,6 +392,12 @@ bool isOwnerActive(const LockRecord& record, const HoldFacts& facts, SteadyTime 
     return seenAt != unknownTime && !hasStoppedSince && now - seenAt <= threshold::longestSignValidity;
 }
 
+bool isProcessRenewingOthers(const LockRecord& record, const HoldFacts& facts, SteadyTime now)
+{
+    const SteadyTime renewedAt = evidenceIn(record).processRenewedAt;
+    return renewedAt > facts.lastSign && now - renewedAt <= threshold::longestSignValidity;
+}
+
 HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
 {
     // The time since a trace is neither part of its hold nor a silence of the holder. It only dates the waiters.

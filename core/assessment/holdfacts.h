@@ -84,6 +84,8 @@ struct HoldFacts {
 /// Whether the holder's process has acquired another lock so recently that it is probably still running. An
 /// acquisition from before the renewals stopped does not count.
 [[nodiscard]] bool isOwnerActive(const LockRecord& record, const HoldFacts& facts, SteadyTime now);
+/// Whether the process that the token names has recently renewed another lock, while this one went without a renewal.
+[[nodiscard]] bool isProcessRenewingOthers(const LockRecord& record, const HoldFacts& facts, SteadyTime now);
 
 /// The role of the lock's group: declared, known from the library, or else observed.
 [[nodiscard]] KnownRole roleOf(const LockRecord& record);

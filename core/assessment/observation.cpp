@@ -2,6 +2,7 @@
 #include "assessment/observation.h"
 
 #include "assessment/assessment.h"
+#include "assessment/holderconnection.h"
 #include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
 #include "families/libraryhabits.h"
@@ -88,6 +89,11 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
     // The next refusal, or the release of an equally long hold, would decide whether refusals are a problem.
     if (verdict.isOnlyRefused() && verdict.rule == Rule::NoHandover && verdict.problem)
         return true;
+    // The locks of a stopped holder fall silent one by one, and the report must have them all.
+    const bool isLate = verdict.liveness == Liveness::Unknown && verdict.mayStillRenew();
+    const bool hasJustDisconnected = verdict.liveness == Liveness::Alive && hasDisconnected(record, verdict);
+    if (verdict.wasRenewed && (isLate || hasJustDisconnected))
+        return true;
     // A holder that only checks its lock is about to lose it.
     if (verdict.liveness == Liveness::Alive && !verdict.wasRenewed && record.hasDeadline()
         && record.remaining(now) <= time.limit - time.elapsed)
@@ -98,9 +104,6 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
         return false;
     // The holder must either renew the lock or lose it.
     if (record.remaining(now) <= time.limit - time.elapsed)
-        return true;
-    // The locks of a stopped holder fall silent one by one, and the report must have them all.
-    if (verdict.liveness == Liveness::Unknown && verdict.mayStillRenew() && verdict.wasRenewed)
         return true;
     const bool isRenewalDue = verdict.isContended || verdict.renewalInterval > 0ms || habitsOf(record.family).lease;
     return isRenewalDue && verdict.liveness == Liveness::Unknown

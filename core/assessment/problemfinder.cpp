@@ -246,7 +246,8 @@ void joinCommonStops(std::vector<std::vector<AssessedLock>>& parts)
 
     for (auto& [stop, holders] : stops) {
         // A trace may have seen only some of the holder's renewals.
-        if (holders.size() == 2 && holders.contains({})) {
+        const bool isNamedByTrace = tokenOriginOf(holders.rbegin()->second.front().record()).isEmpty();
+        if (holders.size() == 2 && holders.contains({}) && isNamedByTrace) {
             std::ranges::copy(holders.begin()->second, std::back_inserter(holders.rbegin()->second));
             holders.erase(holders.begin());
         }

@@ -91,7 +91,7 @@ QString stoppedHolderSentence(const Problem& problem, const CardContext& context
     const EvidenceMoment now { context.report->takenAt, context.report->takenAtMs };
     const QString time = wallSecondText(now.wallOf(evidenceIn(**dated).commonStopAt));
     const QString name = context.disclosure == Disclosure::Nothing ? QString() : stoppedHolderName(problem);
-    QString sentence = ProblemCellText::tr("%1 stopped being renewed at %2.").arg(problemSubject(problem), time);
+    QString sentence = ProblemCellText::tr("Renewals stopped at %2 for %1.").arg(problemSubject(problem), time);
     if (!name.isEmpty()) {
         sentence = (problem.rule == Rule::HolderGone
                 ? ProblemCellText::tr("%1 stopped renewing %2 at %3, and has disconnected.")

@@ -4698,6 +4698,10 @@
         <source>%1; may be connected</source>
         <translation>%1；可能仍在连接</translation>
     </message>
+    <message>
+        <source>Its process renews other locks</source>
+        <translation>其进程仍在为其他锁续期</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -20916,10 +20920,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>关于 %1 的发现在 %2 之前适用。</translation>
     </message>
     <message>
-        <source>%1 stopped being renewed at %2.</source>
-        <translation>%1 于 %2 停止续期。</translation>
-    </message>
-    <message>
         <source>%1 stopped renewing %2 at %3, and has disconnected.</source>
         <translation>%1 于 %3 停止为 %2 续期，且已断开连接。</translation>
     </message>
@@ -20930,6 +20930,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 Other clients want these locks.</source>
         <translation>%1其他客户端需要这些锁。</translation>
+    </message>
+    <message>
+        <source>Renewals stopped at %2 for %1.</source>
+        <translation>%1 于 %2 停止续期。</translation>
     </message>
 </context>
 <context>
@@ -22099,8 +22103,12 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>No lock is checked. Holders that may still run, leaders and possible locks start unchecked.</source>
-        <translation>未勾选任何锁。可能仍在运行的持有者、领导者锁和疑似锁默认不勾选。</translation>
+        <source>No lock is checked.</source>
+        <translation>未勾选任何锁。</translation>
+    </message>
+    <message>
+        <source>Holders that may still run, leaders and possible locks start unchecked.</source>
+        <translation>可能仍在运行的持有者、领导者和疑似锁默认不勾选。</translation>
     </message>
 </context>
 <context>

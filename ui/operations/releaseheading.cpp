@@ -45,6 +45,8 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, b
     }
     if (ReleaseHeading::statesHolderChange(review) && review.at(0).found.hasToken)
         return ReleaseHeading::tr("Select the new holder, or cancel.");
+    if (holds.empty() && review.count() > 1 && tally.unchecked == review.count())
+        return ReleaseHeading::tr("No lock is checked.");
     if (holds.empty())
         return review.count() == 1 && review.allLooked() ? QString() : QStringLiteral(" ");
 
@@ -175,7 +177,7 @@ void ReleaseHeading::refreshWarning(const ReleaseReview& review, const ReleaseTa
 
     QString text = holderWarning(state, isBatch);
     if (isBatch && tally.unchecked == review.count())
-        text = tr("No lock is checked. Holders that may still run, leaders and possible locks start unchecked.");
+        text = tr("Holders that may still run, leaders and possible locks start unchecked.");
     if (m_isProduction)
         text = tr("PRODUCTION. %1").arg(text);
 

@@ -4,6 +4,8 @@
 #include "assessment/holdfacts.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
+#include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
@@ -17,6 +19,8 @@ namespace {
 constexpr std::ptrdiff_t smallestCommonStop = 3;
 /// Each decision sorts all late locks, and deltas come far more often than verdicts change.
 constexpr Milliseconds stopDecisionInterval { 250 };
+/// Each later renewal of a process publishes its late locks again.
+constexpr Milliseconds processRenewalStep { 5000 };
 constexpr qsizetype mostLateLocks = 12'000;
 
 /// Whether the lock is abandoned once its renewals stop. Other roles are meant to outlast the process that wrote them.
@@ -25,6 +29,11 @@ bool needsRunningHolder(const LockRecord& lock)
     const LockRole role = roleOf(lock).role;
     const bool isHeldByProcess = role == LockRole::Mutex || role == LockRole::Leader || role == LockRole::Schedule;
     return isHeldByProcess && !isPossible(lock) && !isUnprovenLock(lock) && !rules::isTakenOver(lock);
+}
+
+QByteArray processOfSingleHolder(const LockRecord& lock)
+{
+    return lock.hasToken && holderCountOf(lock) <= 1 ? processKeyOf(lock.family, lock.token) : QByteArray();
 }
 
 bool isSamePeriod(Milliseconds shorter, Milliseconds longer) { return longer <= shorter * 6 / 5 + Milliseconds(20); }
@@ -38,6 +47,8 @@ void CommonStops::take(const LockRecord& lock, SteadyTime now)
         return;
 
     const RenewalRhythm* rhythm = lock.extras->rhythm.get();
+    if (rhythm && rhythm->overdue == 0)
+        noteRenewal(lock, rhythm->lastBeat);
     if (!rhythm || rhythm->overdue == 0 || !rhythm->isSteady() || !needsRunningHolder(lock))
         return remove(lock.id);
     if (m_locks.size() >= mostLateLocks && !m_locks.contains(lock.id))
@@ -48,20 +59,34 @@ void CommonStops::take(const LockRecord& lock, SteadyTime now)
     const bool hasMissedEnough = rhythm->isSilent() || (facts.haveRenewalsStopped && !isInSlowStep(lock, facts));
 
     LateLock& late = m_locks[lock.id];
-    const SteadyTime stoppedAt = late.lastRenewal == rhythm->lastBeat ? late.stoppedAt : unknownTime;
-    late = { .place = { lock.database, lock.key },
-        .lastRenewal = rhythm->lastBeat,
-        .period = Milliseconds(rhythm->periodMs),
-        .longestInterval = Milliseconds(rhythm->longestIntervalMs),
-        .isSilent = isSilent && hasMissedEnough,
-        .stoppedAt = stoppedAt };
-    m_isUndecided = m_isUndecided || (late.isSilent && stoppedAt == unknownTime);
+    if (late.lastRenewal != rhythm->lastBeat)
+        late = { .place = { lock.database, lock.key },
+            .process = processOfSingleHolder(lock),
+            .lastRenewal = rhythm->lastBeat };
+    late.period = Milliseconds(rhythm->periodMs);
+    late.longestInterval = Milliseconds(rhythm->longestIntervalMs);
+    late.isSilent = isSilent && hasMissedEnough;
+    if (!late.process.isEmpty() && !m_processRenewals.contains(late.process))
+        m_processRenewals.insert(late.process, unknownTime);
+    m_isUndecided = m_isUndecided || (late.isSilent && late.stoppedAt == unknownTime);
+}
+
+void CommonStops::noteRenewal(const LockRecord& lock, SteadyTime renewedAt)
+{
+    if (m_processRenewals.isEmpty())
+        return;
+
+    const auto known = m_processRenewals.find(processOfSingleHolder(lock));
+    if (known != m_processRenewals.end() && renewedAt > *known) {
+        *known = renewedAt;
+        m_isUndecided = true;
+    }
 }
 
 void CommonStops::remove(LockId id)
 {
-    if (!m_locks.isEmpty())
-        m_locks.remove(id);
+    if (!m_locks.isEmpty() && m_locks.remove(id) && m_locks.isEmpty())
+        m_processRenewals.clear();
 }
 
 void CommonStops::clear() { *this = {}; }
@@ -72,21 +97,46 @@ SteadyTime CommonStops::stopOf(LockId id) const
     return found == m_locks.cend() ? unknownTime : found->stoppedAt;
 }
 
+SteadyTime CommonStops::processRenewalOf(LockId id) const
+{
+    const auto found = m_locks.constFind(id);
+    return found == m_locks.cend() ? unknownTime : found->processRenewedAt;
+}
+
+void CommonStops::decideProcesses(QList<LockPlace>& changed)
+{
+    QHash<QByteArray, SteadyTime> stillLate;
+    for (LateLock& lock : m_locks) {
+        if (lock.process.isEmpty())
+            continue;
+
+        const SteadyTime renewedAt = stillLate[lock.process] = m_processRenewals.value(lock.process, unknownTime);
+        const bool hasOutlivedLock = renewedAt > lock.lastRenewal + lock.period * 11 / 10 + threshold::slack;
+        if (hasOutlivedLock && renewedAt - processRenewalStep > lock.processRenewedAt) {
+            lock.processRenewedAt = renewedAt;
+            changed += lock.place;
+        }
+    }
+    m_processRenewals = std::move(stillLate);
+}
+
 QList<LockPlace> CommonStops::decide(SteadyTime now)
 {
     QList<LockPlace> changed;
     if (!m_isUndecided || now < m_nextDecision)
         return changed;
     m_nextDecision = now + stopDecisionInterval;
+    decideProcesses(changed);
 
     std::vector<LateLock*> locks;
     locks.reserve(size_t(m_locks.size()));
     for (LateLock& lock : m_locks)
         locks.push_back(&lock);
-    std::ranges::sort(locks, {}, &LateLock::period);
+    std::ranges::sort(locks, {}, [](const LateLock* lock) { return std::pair(lock->runningProcess(), lock->period); });
 
-    const auto differ
-        = [](const LateLock* one, const LateLock* next) { return !isSamePeriod(one->period, next->period); };
+    const auto differ = [](const LateLock* one, const LateLock* next) {
+        return one->runningProcess() != next->runningProcess() || !isSamePeriod(one->period, next->period);
+    };
     for (auto first = locks.begin(); first != locks.end();) {
         const auto last = std::adjacent_find(first, locks.end(), differ);
         const auto end = last == locks.end() ? last : std::next(last);

@@ -43,6 +43,8 @@ struct HoldEvidence {
     SteadyTime commonStopAt = unknownTime; ///< the last renewal of the locks that stopped together; see CommonStops
     /// When the process that the token names last acquired another lock. The thread of this hold may still have ended.
     SteadyTime ownerSeenAt = unknownTime;
+    /// When that process last renewed another lock, if it did so after this one had missed a renewal. Not stored.
+    SteadyTime processRenewedAt = unknownTime;
     /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.
     bool isExtendedByOthers = false;
     Milliseconds renewalInterval { 0 };

@@ -168,10 +168,11 @@ void BatchHolders::noteEvidence(const ReleaseCandidate& candidate, qsizetype ind
 {
     const SteadyTime now = SystemClock::instance().now();
     Lock& lock = m_locks[index];
-    const bool wasAlive = lock.verdict.liveness == Liveness::Alive;
+    const bool wasAlive = lock.showsLife;
     lock.hold = evidenceOfCandidate(candidate);
     lock.verdict = assess(*lock.hold, now);
     lock.verdict.finding = nullptr;
+    lock.showsLife = lock.verdict.liveness == Liveness::Alive || isProcessRenewingOthers(*lock.hold, lock.verdict, now);
     lock.isConnected = lock.isConnected || hasOpenConnection(candidate) || isOwnerActive(*lock.hold, lock.verdict, now)
         || (lock.verdict.hasStoppedWithOthers() && isHolderConnected(*lock.hold));
     m_areGroupsCurrent = false;
@@ -179,7 +180,7 @@ void BatchHolders::noteEvidence(const ReleaseCandidate& candidate, qsizetype ind
         return;
 
     Process& process = m_processes[lock.process];
-    process.aliveLocks += int(lock.verdict.liveness == Liveness::Alive) - int(wasAlive);
+    process.aliveLocks += int(lock.showsLife) - int(wasAlive);
     process.isConnected = process.isConnected || lock.isConnected;
 }
 
@@ -193,7 +194,7 @@ void BatchHolders::update(QList<ReleaseCandidate>& candidates, qsizetype index)
     if (candidates.at(index).adopted && !lock.isAdopted) {
         if (const auto process = m_processes.find(lock.process); process != m_processes.end()) {
             process->locks.removeOne(index);
-            process->aliveLocks -= int(lock.verdict.liveness == Liveness::Alive);
+            process->aliveLocks -= int(lock.showsLife);
         }
         const QString name = candidates.at(index).seen.extras->owner;
         lock = { .holder = name.toUtf8(), .name = name, .ownRisk = lock.ownRisk, .isAdopted = true, .row = lock.row };
@@ -264,6 +265,8 @@ QString BatchHolders::evidenceOf(const HolderGroup& group) const
         return std::pair(verdict.liveness == Liveness::Alive, verdict.lastSign);
     };
     const qsizetype witness = *std::ranges::max_element(group.locks, {}, signOf);
+    if (group.state == Liveness::Alive && m_locks.at(witness).verdict.liveness != Liveness::Alive)
+        return QCoreApplication::translate("lockscope::Assessment", "Its process renews other locks");
     const QString text = livenessEvidenceText(*m_locks.at(witness).hold, m_locks.at(witness).verdict);
 
     const bool mayBeConnected = group.state != Liveness::Alive && isConnected(witness);

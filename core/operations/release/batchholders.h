@@ -61,6 +61,7 @@ private:
         Assessment verdict {}; ///< of `hold`, without its finding
         ReleaseRisk ownRisk = ReleaseRisk::None; ///< of the key, whoever holds it
         ReleaseRisk risk = ReleaseRisk::None;
+        bool showsLife = false; ///< it is alive, or its process renews a lock that may not be selected
         bool isConnected = false; ///< at any time since the dialog opened
         bool isAdopted = false; ///< the operator has selected a new holder
         mutable qsizetype row = -1; ///< in the latest groups()

@@ -73,6 +73,7 @@ private Q_SLOTS:
     void aStopWaitsForItsLastLocks();
     void irregularJobsDoNotStopTogether();
     void aRenewalLeavesTheStop();
+    void aRunningProcessJoinsNoStop();
     void earlierHostsAreNamedOnce();
 };
 
@@ -190,6 +191,29 @@ void HolderStatesTest::aRenewalLeavesTheStop()
     renewed.extras.set(&LockExtras::rhythm, rhythmWithBeat(renewed.extras->rhythm.get(), beat, false));
     QCOMPARE(locks.warnings(), QList<qsizetype> { 3 });
     QCOMPARE(locks.verdict("lock:shard:0").liveness, Liveness::Alive);
+}
+
+void HolderStatesTest::aRunningProcessJoinsNoStop()
+{
+    RenewedLocks locks;
+    const auto put = [&locks](int number, const QByteArray& process, Milliseconds ago) {
+        const QByteArray key = "lock:order:" + QByteArray::number(number);
+        locks.putSteady(key, ago);
+        locks.edit(key).token = process + ":7f9c2ba4e88f827d61604550760585" + QByteArray::number(number);
+    };
+    for (int number = 10; number < 14; ++number)
+        put(number, "web-1:4711", 80s);
+    put(50, "web-2:4712", 80s);
+    put(51, "web-2:4712", 1s);
+    locks.putSteady("lock:export", 80s);
+
+    QList<qsizetype> warnings = locks.warnings();
+    std::ranges::sort(warnings);
+    QCOMPARE(warnings, QList<qsizetype>({ 1, 4 }));
+    const Assessment paused = locks.verdict("lock:order:50");
+    QVERIFY(!paused.isWarning());
+    QVERIFY(isProcessRenewingOthers(locks.shown("lock:order:50"), paused, locks.clock.now()));
+    QVERIFY(!isProcessRenewingOthers(locks.shown("lock:order:10"), locks.verdict("lock:order:10"), locks.clock.now()));
 }
 
 void HolderStatesTest::earlierHostsAreNamedOnce()
