@@ -10369,20 +10369,20 @@ To declare what is normal for some keys, add lines like these to
         <translation>未释放</translation>
     </message>
     <message>
-        <source>The holder is running, and may have begun another job. Continue anyway? Type yes: </source>
-        <translation>持有者仍在运行，并且可能已开始另一项任务。仍要继续吗？请输入 yes：</translation>
-    </message>
-    <message>
-        <source>These holders are running, and may have begun other jobs. Include their locks anyway? Type yes: </source>
-        <translation>这些持有者仍在运行，并且可能已开始其他任务。仍要包含它们的锁吗？请输入 yes：</translation>
-    </message>
-    <message>
         <source>Check failed: %1. %2</source>
         <translation>检查失败：%1。%2</translation>
     </message>
     <message>
         <source>Nothing was released: %1. The current hold is shown.</source>
         <translation>未释放任何锁：%1。现在显示的是当前的持有。</translation>
+    </message>
+    <message>
+        <source>The holder may have begun another job. Continue anyway? Type yes: </source>
+        <translation>持有者可能已开始另一个任务。仍要继续吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>These holders may have begun other jobs. Include all their locks anyway? Type yes: </source>
+        <translation>这些持有者可能已开始其他任务。仍要包含它们的所有锁吗？请输入 yes：</translation>
     </message>
 </context>
 <context>

@@ -59,8 +59,9 @@ QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
 {
     QStringList parts { ReleaseHeading::tr("Checked: %L1 of %Ln locks", nullptr, int(review.count()))
                             .arg(review.count() - tally.unchecked) };
-    if (tally.changed > 0)
-        parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(tally.changed));
+    // A hold that was only written has its own message.
+    if (const qsizetype changed = tally.changed - review.unconfirmedWrites().size(); changed > 0)
+        parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(changed));
     return parts.join(QStringLiteral(" · "));
 }
 

@@ -530,9 +530,8 @@ QString writtenHoldsQuestion(const ReleaseReview& review, const QList<qsizetype>
     }
     return text
         + (indexes.size() == 1
-                ? Cli::tr("The holder is running, and may have begun another job. Continue anyway? Type yes: ")
-                : Cli::tr("These holders are running, and may have begun other jobs. Include their locks anyway? "
-                          "Type yes: "));
+                ? Cli::tr("The holder may have begun another job. Continue anyway? Type yes: ")
+                : Cli::tr("These holders may have begun other jobs. Include all their locks anyway? Type yes: "));
 }
 
 bool hasWrongToken(const ReleaseCandidate& candidate)

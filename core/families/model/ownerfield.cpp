@@ -157,13 +157,19 @@ bool hasRandomWord(QByteArrayView value)
         || anyWordOf(value, isBase64Byte, isRandomBase64);
 }
 
+bool hasRandomWordOfHold(QByteArrayView value)
+{
+    static const QRegularExpression process(QStringLiteral(R"((?<![\w.-])[\w.-]++[:@|/#]\d{1,9}(?![\w.-]))"));
+    return hasRandomWord(value) && hasRandomWord(QString::fromLatin1(value).remove(process).toLatin1());
+}
+
 QByteArrayList holdPartsOf(const QByteArray& value, qint64 nowMs)
 {
     if (!mayContainChangingNumber(value))
         return {};
 
     const QByteArrayList parts = fixedPartsOf(value, double(nowMs));
-    return parts.size() > 1 && std::ranges::any_of(parts, hasRandomWord) ? parts : QByteArrayList();
+    return parts.size() > 1 && std::ranges::any_of(parts, hasRandomWordOfHold) ? parts : QByteArrayList();
 }
 
 bool isRenewedValue(const QByteArray& earlier, const QByteArray& later, qint64 nowMs)

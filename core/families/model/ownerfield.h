@@ -21,6 +21,9 @@ namespace lockscope {
 [[nodiscard]] QByteArray fixedPartsLuaPattern(const QByteArrayList& parts);
 /// Whether the value contains a UUID or another generated identifier. A host name, a process ID or a time is none.
 [[nodiscard]] bool hasRandomWord(QByteArrayView value);
+/// The same, except for an identifier that a process or thread number follows, as in `HOST:PID` and `UUID:THREAD`. It
+/// names a host or a client, which writes it for every hold.
+[[nodiscard]] bool hasRandomWordOfHold(QByteArrayView value);
 
 /// A field whose whole value stays the same during a hold.
 [[nodiscard]] OwnerField exactOwnerField(const KeyElement& field);

@@ -89,11 +89,11 @@ bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QB
     return wasKeyWrittenByHolder(guard, lock, token);
 }
 
-/// Without a TTL or a stored time, nothing but the detection of writes tells two holds apart.
-bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+/// Without a stored time, only the detection of writes tells apart two holds that expire at about the same time.
+bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock)
 {
     return guard.onWrite == HoldGuard::OnWrite::Ask && lock.writes.state == KeyWrites::State::Lost
-        && guard.storedMs == 0 && holdDeadlineOf(lock, token) == noDeadline;
+        && guard.storedMs == 0;
 }
 
 } // namespace
@@ -134,7 +134,7 @@ HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByt
         guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
         guard.isWatchLost = false;
     } else if (!guard.isWritten) {
-        guard.isWatchLost = isBlindAfterLoss(guard, lock, token);
+        guard.isWatchLost = isBlindAfterLoss(guard, lock);
     }
     guard.isWritten = guard.isWritten || isWritten || guard.isWatchLost;
     guard.isBroken = guard.isWritten && guard.onWrite == OnWrite::Refuse;

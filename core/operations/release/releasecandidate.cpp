@@ -32,7 +32,10 @@ const SharedTokenCheck::Answer& SharedTokenCheck::answerFor(
     const bool isKnown = m_latest && m_latest->type == type && m_latest->family == family && m_latest->token == token;
     if (!isKnown) {
         const TokenScope scope = tokenScopeOf(token, type, family);
-        m_latest = Answer { token, type, family, scope == TokenScope::Shared, !identifiesHold(scope) };
+        const bool namesOnlyProcess = scope == TokenScope::Random && token.size() <= maximumTokenBytes
+            && hasRandomWord(token) && !hasRandomWordOfHold(token);
+        m_latest
+            = Answer { token, type, family, scope == TokenScope::Shared, !identifiesHold(scope) || namesOnlyProcess };
     }
     return *m_latest;
 }
@@ -49,7 +52,7 @@ bool SharedTokenCheck::canRepeat(const QByteArray& token, KeyType type, FamilyId
 
 bool ReleaseCandidate::canRepeat(const QByteArray& token) const
 {
-    const auto isRandom = [](const OwnerField& field) { return hasRandomWord(field.value); };
+    const auto isRandom = [](const OwnerField& field) { return hasRandomWordOfHold(field.value); };
     if (!tokenParts.isEmpty() || std::ranges::any_of(ownerFields.value(token), isRandom))
         return false;
     return tokenCheck.canRepeat(token, seen.type, family());

@@ -16,6 +16,8 @@
 #include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -34,7 +36,7 @@ void guardEndedHold(ReleaseCandidate& candidate)
     const LockRecord& seen = candidate.seen;
     const bool isSoleHolder = seen.hasToken && !candidate.isNamed && listedHolders(seen).size() < 2;
     const bool canReturn
-        = !candidate.tokenParts.isEmpty() || !identifiesHold(tokenScopeOf(seen.token, seen.type, candidate.family()));
+        = !candidate.tokenParts.isEmpty() || candidate.tokenCheck.canRepeat(seen.token, seen.type, candidate.family());
     if (isSoleHolder && canReturn) {
         HoldGuard& guard = candidate.guards[seen.token];
         guard.isWritten = guard.isWritten && guard.isBroken;
@@ -80,6 +82,25 @@ void keepFirstOwners(ReleaseCandidate& candidate, const QByteArrayList& tokens)
         const auto fields = candidate.found.ownerFields.constFind(token);
         if (fields != candidate.found.ownerFields.cend() && !candidate.ownerFields.contains(token))
             candidate.ownerFields.insert(token, *fields);
+    }
+}
+
+/// Equal for the holds of one process, and for holds with one token.
+QByteArray holderOfGuard(const ReleaseCandidate& candidate, const QByteArray& token)
+{
+    const QByteArray process = processKeyOf(candidate.family(), token);
+    return process.isEmpty() ? token : process;
+}
+
+/// A holder renews its locks at different times, and one confirmation must suffice for all of them.
+void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& candidates)
+{
+    for (ReleaseCandidate& candidate : candidates) {
+        for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
+            const bool isAsked = !candidate.excluded && guard->onWrite == HoldGuard::OnWrite::Ask;
+            if (isAsked && holders.contains(holderOfGuard(candidate, guard.key())))
+                guard->onWrite = HoldGuard::OnWrite::Accept;
+        }
     }
 }
 
@@ -201,17 +222,24 @@ QList<qsizetype> ReleaseReview::unconfirmedWrites() const
 
 void ReleaseReview::answerWrites(const QList<qsizetype>& indexes, bool isConfirmed)
 {
+    QSet<QByteArray> confirmedHolders;
     for (const qsizetype index : indexes) {
         ReleaseCandidate& candidate = m_candidates[index];
-        for (HoldGuard& guard : candidate.guards) {
-            if (!guard.needsConfirmation())
+        for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
+            if (!guard->needsConfirmation())
                 continue;
-            guard.onWrite = isConfirmed ? HoldGuard::OnWrite::Accept : HoldGuard::OnWrite::Refuse;
-            guard.isBroken = !isConfirmed;
+            guard->onWrite = isConfirmed ? HoldGuard::OnWrite::Accept : HoldGuard::OnWrite::Refuse;
+            guard->isBroken = !isConfirmed;
+            // Every holder writes a shared token, so that confirms no other lock.
+            if (isConfirmed && !candidate.hasSharedToken())
+                confirmedHolders += holderOfGuard(candidate, guard.key());
         }
         if (!isConfirmed && candidate.look == ReleaseCandidate::Look::Same)
             judgeLook(candidate, candidate.found);
     }
+
+    if (!confirmedHolders.isEmpty())
+        acceptWritesOf(confirmedHolders, m_candidates);
 }
 
 void ReleaseReview::withdrawWriteConfirmations()

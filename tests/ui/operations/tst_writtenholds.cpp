@@ -20,6 +20,9 @@ private Q_SLOTS:
     void init();
     void laterHoldSurvivesAtEveryPosition();
     void liveHolderNeedsOneFurtherConfirmation();
+    void oneConfirmationCoversTheHoldersOtherLocks();
+    void aRandomHostOrClientIdCanRepeat();
+    void aLostGuardNeedsAConfirmation();
     void endedHoldShowsNoEqualTokens();
 
 private:
@@ -101,6 +104,52 @@ void WrittenHoldsTest::liveHolderNeedsOneFurtherConfirmation()
     releases.confirm();
     QVERIFY(releases.waitForResults());
     QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 0);
+}
+
+void WrittenHoldsTest::oneConfirmationCoversTheHoldersOtherLocks()
+{
+    const LiveReleases releases(m_server->spec());
+    QList<LockRecord> locks;
+    for (const QByteArray& key : QByteArrayList { "lock:a", "lock:b", "lock:c" }) {
+        m_client->run({ "SET", key, key == "lock:c" ? "web-2:4712" : "web-1:4711", "EX", "600" });
+        locks += read(releases, key);
+    }
+    QVERIFY(releases.open(locks));
+
+    m_client->run({ "EXPIRE", "lock:a", "900" });
+    QTRY_COMPARE_WITH_TIMEOUT(releases.review().unconfirmedWrites(), QList<qsizetype> { 0 }, releasePatience);
+    QVERIFY(!visibleText(releases.dialog()).contains(u"new holder"));
+    ReleaseReview review = releases.review();
+    review.answerWrites({ 0 }, true);
+    QCOMPARE(review.at(1).guards.value("web-1:4711").onWrite, HoldGuard::OnWrite::Accept);
+    QCOMPARE(review.at(2).guards.value("web-2:4712").onWrite, HoldGuard::OnWrite::Ask);
+}
+
+void WrittenHoldsTest::aRandomHostOrClientIdCanRepeat()
+{
+    const LiveReleases releases(m_server->spec());
+    for (const char* token : { "7b1f0c52-3e9a-4d68-a1c4-52e07d9b3f16:57", "i-0a1b2c3d4e5f67890:4711" }) {
+        m_client->run({ "SET", "lock:a", token, "EX", "600" });
+        QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
+
+        m_client->run({ "SET", "lock:a", token, "EX", "600" });
+        QTRY_COMPARE_WITH_TIMEOUT(releases.review().unconfirmedWrites().size(), 1, releasePatience);
+    }
+}
+
+void WrittenHoldsTest::aLostGuardNeedsAConfirmation()
+{
+    const LiveReleases releases(m_server->spec());
+    m_client->run({ "SET", "lock:a", "web-1:4711", "EX", "600" });
+    QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
+
+    const QByteArrayList clients = m_client->run({ "CLIENT", "LIST" }).text.split('\n');
+    for (const QByteArray& client : clients) {
+        if (client.contains(" name=lockscope-guard "))
+            m_client->run({ "CLIENT", "KILL", "ID", client.first(client.indexOf(' ')).sliced(qstrlen("id=")) });
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(releases.dialog()).contains(u"watched the lock was lost"), releasePatience);
+    QVERIFY(!releases.canRelease());
 }
 
 void WrittenHoldsTest::endedHoldShowsNoEqualTokens()

@@ -62,6 +62,9 @@ void ReleaseScopeTest::renewedValueIsTheSameHold_data()
     add("UUID:TIME", -5, false);
     add("web-7d9c5b6f4-x2k9p:4711:TIME", 600, false);
     add("web-1:4711:TIME123", 600, false);
+    add("i-0a1b2c3d4e5f67890:4711:TIME", 600, false);
+    add("UUID:57:TIME", 600, false);
+    add("i-0a1b2c3d4e5f67890:4711:UUID:TIME", 600, true);
 }
 
 void ReleaseScopeTest::renewedValueIsTheSameHold()
