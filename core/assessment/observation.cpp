@@ -72,6 +72,17 @@ bool hasObservedWarning(const ProblemReport& report, Milliseconds observed)
     });
 }
 
+bool mayFallSilent(const LockRecord& record, SteadyTime now)
+{
+    if (!record.extras->rhythm && !record.extras->evidence)
+        return false;
+
+    const HoldFacts facts = holdFactsOf(record, now);
+    const bool isLate = facts.liveness == Liveness::Unknown && facts.mayStillRenew();
+    const bool hasJustDisconnected = facts.liveness == Liveness::Alive && hasDisconnected(record, facts);
+    return facts.wasRenewed && (isLate || hasJustDisconnected);
+}
+
 bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced)
 {
     const Assessment verdict = assess(record, now);
@@ -89,10 +100,7 @@ bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationT
     // The next refusal, or the release of an equally long hold, would decide whether refusals are a problem.
     if (verdict.isOnlyRefused() && verdict.rule == Rule::NoHandover && verdict.problem)
         return true;
-    // The locks of a stopped holder fall silent one by one, and the report must have them all.
-    const bool isLate = verdict.liveness == Liveness::Unknown && verdict.mayStillRenew();
-    const bool hasJustDisconnected = verdict.liveness == Liveness::Alive && hasDisconnected(record, verdict);
-    if (verdict.wasRenewed && (isLate || hasJustDisconnected))
+    if (mayFallSilent(record, now))
         return true;
     // A holder that only checks its lock is about to lose it.
     if (verdict.liveness == Liveness::Alive && !verdict.wasRenewed && record.hasDeadline()

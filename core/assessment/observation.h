@@ -28,4 +28,8 @@ struct ObservationTime {
 /// The same for all locks of a running trace, including those whose holds keep ending.
 [[nodiscard]] bool needsMoreObservation(const TraceReport& report, Milliseconds limit);
 
+/// Whether the holder's renewals are late, or its connection has closed, and it is not silent yet. The locks of a
+/// stopped holder fall silent one by one, and a report must have them all.
+[[nodiscard]] bool mayFallSilent(const LockRecord& record, SteadyTime now);
+
 } // namespace lockscope

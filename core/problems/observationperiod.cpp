@@ -131,7 +131,8 @@ bool ObservationPeriod::areVerdictsStable(bool isTraced) const
         // The trace decides about the locks that it knows, but it does not see a queue of waiters as a lock.
         const bool isKnown = isTraced && (m_trace->omittedLocks > 0 || traced.contains({ lock->database, lock->key }));
         const bool isLeftToTrace = isKnown && (lock->extras->waiters <= 0 || evidenceIn(*lock).isTraced());
-        isOpen = isOpen || (!isLeftToTrace && needsMoreObservation(*lock, now, time, isTraced));
+        isOpen
+            = isOpen || (isLeftToTrace ? mayFallSilent(*lock, now) : needsMoreObservation(*lock, now, time, isTraced));
     });
     return !isOpen;
 }

@@ -163,8 +163,9 @@ bool CommonStops::awaitsMore(std::span<LateLock* const> stop, std::span<LateLock
 
 void CommonStops::decidePeriod(std::span<LateLock*> locks, SteadyTime now, QList<LockPlace>& changed)
 {
-    const auto others = std::ranges::partition(locks, [now](const LateLock* lock) { return lock->hasStopped(now); });
-    const std::span<LateLock*> stopped(locks.begin(), others.begin());
+    const auto others
+        = std::partition(locks.begin(), locks.end(), [now](const LateLock* lock) { return lock->hasStopped(now); });
+    const std::span<LateLock*> stopped(locks.begin(), others);
     std::ranges::sort(stopped, {}, &LateLock::lastRenewal);
 
     const auto startsStop = [&stopped](std::ptrdiff_t first) {
@@ -181,7 +182,7 @@ void CommonStops::decidePeriod(std::span<LateLock*> locks, SteadyTime now, QList
             end = startsStop(i) ? i + smallestCommonStop : end;
         const std::span<LateLock*> stop = stopped.subspan(size_t(first), size_t(end - first));
         first = end;
-        if (std::ssize(stop) < smallestCommonStop || awaitsMore(stop, { others.begin(), others.end() }, now))
+        if (std::ssize(stop) < smallestCommonStop || awaitsMore(stop, { others, locks.end() }, now))
             continue;
 
         const SteadyTime known = (*std::ranges::max_element(stop, {}, &LateLock::stoppedAt))->stoppedAt;

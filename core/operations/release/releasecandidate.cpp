@@ -2,6 +2,7 @@
 #include "operations/release/releasecandidate.h"
 
 #include "assessment/holdidentity.h"
+#include "base/randomtoken.h"
 #include "families/model/ownerfield.h"
 
 #include <algorithm>
@@ -34,8 +35,10 @@ const SharedTokenCheck::Answer& SharedTokenCheck::answerFor(
         const TokenScope scope = tokenScopeOf(token, type, family);
         const bool namesOnlyProcess = scope == TokenScope::Random && token.size() <= maximumTokenBytes
             && hasRandomWord(token) && !hasRandomWordOfHold(token);
-        m_latest
-            = Answer { token, type, family, scope == TokenScope::Shared, !identifiesHold(scope) || namesOnlyProcess };
+        // Lockscope writes a new token for each of its own holds.
+        const bool isOwnToken = token.contains('@') && isSignedToken(token);
+        const bool canRepeat = (!identifiesHold(scope) || namesOnlyProcess) && !isOwnToken;
+        m_latest = Answer { token, type, family, scope == TokenScope::Shared, canRepeat };
     }
     return *m_latest;
 }

@@ -12,7 +12,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr qint64 traceMemoryBudget = qint64(32) * 1024 * 1024;
+constexpr qint64 traceMemoryBudget = qint64(34) * 1024 * 1024;
 /// Held locks that refuse clients are what a trace looks for, so they may use this much beyond the budget.
 constexpr qint64 contendedMemoryBudget = qint64(64) * 1024 * 1024;
 constexpr int contendedImportance = 50;
