@@ -6,6 +6,7 @@
 
 #include "operations/cautionbox.h"
 #include "operations/inspect/inspectionrecord.h"
+#include "operations/releaselist.h"
 #include "redis/sandboxserver.h"
 
 #include <QCheckBox>
@@ -116,7 +117,11 @@ void WrittenHoldsTest::oneConfirmationCoversTheHoldersOtherLocks()
     }
     QVERIFY(releases.open(locks));
 
+    // The renewal shows that the holder is alive, which unchecks its locks.
     m_client->run({ "EXPIRE", "lock:a", "900" });
+    QTRY_VERIFY_WITH_TIMEOUT(releases.review().at(0).excluded, releasePatience);
+    ReleaseListModel& list = releases.dialog().findChild<ReleaseList*>()->locks();
+    QVERIFY(list.setData(list.indexOfLock(0).parent(), Qt::Checked, Qt::CheckStateRole));
     QTRY_COMPARE_WITH_TIMEOUT(releases.review().unconfirmedWrites(), QList<qsizetype> { 0 }, releasePatience);
     QVERIFY(!visibleText(releases.dialog()).contains(u"new holder"));
     ReleaseReview review = releases.review();
