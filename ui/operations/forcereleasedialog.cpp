@@ -75,6 +75,14 @@ bool areAllHoldersChosen(const ReleaseReview& review)
     return true;
 }
 
+QList<qsizetype> writtenLocksOfLiveHolders(const ReleaseReview& review, QList<qsizetype> locks)
+{
+    locks.removeIf([&review](qsizetype lock) {
+        return review.holderStateAt(lock) != Liveness::Alive || !review.unconfirmedWriteAt(lock);
+    });
+    return locks;
+}
+
 } // namespace
 
 ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent)
@@ -327,6 +335,8 @@ void ForceReleaseDialog::wireCard()
             m_release.decide([&locks, isExcluded](ReleaseReview& review) {
                 for (const qsizetype lock : locks)
                     review.setExcluded(lock, isExcluded);
+                // Checking a holder that is shown as alive confirms the renewals that made it so.
+                review.answerWrites(writtenLocksOfLiveHolders(review, locks), true);
             });
         });
 }

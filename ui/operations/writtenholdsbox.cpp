@@ -76,7 +76,8 @@ void WrittenHoldsBox::follow(const ReleaseReview& review)
 
     const QSignalBlocker quiet(m_yes);
     m_yes->setChecked(isConfirmed);
-    setVisible(!m_shown.isEmpty() || isConfirmed);
+    const bool wasAsked = !m_what->text().isEmpty(); // a holder's own check box can also confirm
+    setVisible(!m_shown.isEmpty() || (isConfirmed && wasAsked));
 }
 
 } // namespace lockscope

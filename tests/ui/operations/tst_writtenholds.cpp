@@ -122,12 +122,15 @@ void WrittenHoldsTest::oneConfirmationCoversTheHoldersOtherLocks()
     QTRY_VERIFY_WITH_TIMEOUT(releases.review().at(0).excluded, releasePatience);
     ReleaseListModel& list = releases.dialog().findChild<ReleaseList*>()->locks();
     QVERIFY(list.setData(list.indexOfLock(0).parent(), Qt::Checked, Qt::CheckStateRole));
-    QTRY_COMPARE_WITH_TIMEOUT(releases.review().unconfirmedWrites(), QList<qsizetype> { 0 }, releasePatience);
-    QVERIFY(!visibleText(releases.dialog()).contains(u"new holder"));
-    ReleaseReview review = releases.review();
-    review.answerWrites({ 0 }, true);
+    const ReleaseReview& review = releases.review();
+    QCOMPARE(review.at(0).guards.value("web-1:4711").onWrite, HoldGuard::OnWrite::Accept);
     QCOMPARE(review.at(1).guards.value("web-1:4711").onWrite, HoldGuard::OnWrite::Accept);
     QCOMPARE(review.at(2).guards.value("web-2:4712").onWrite, HoldGuard::OnWrite::Ask);
+
+    m_client->run({ "EXPIRE", "lock:b", "900" });
+    releases.confirm();
+    QVERIFY(releases.waitForResults());
+    QCOMPARE(m_client->run({ "DBSIZE" }).number, 0);
 }
 
 void WrittenHoldsTest::aRandomHostOrClientIdCanRepeat()
