@@ -7,10 +7,10 @@ set_source_files_properties(base/version.cpp PROPERTIES
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|serverlink|subscriber|transport|tcptransport|unixtransport))"
-    "locks/(changes/changebacklog|evidence/contention|names/(credentialname|keypattern|namevocabulary|namewords)|renewalrhythm|verdict)"
+    "locks/(changes/changebacklog|evidence/contention|names/(credentialname|keypattern|namevocabulary|namewords|similarnames)|renewalrhythm|verdict)"
     "families/(familyregistry|leasedefaults|libraryhabits|librarysection|lockrole|secretvalue|guessablevalue|publictoken|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
-    "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
+    "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector|keycrowds|possiblesample)|discovery/(keytemplate|nameshapes))"
     "watch/holds/(announcedholds|holdending|lossevidence)"
     "watch/state/(changetriage|fieldowners|holdendings|holdreviewer|lockeventwriter|losscheck|nameforms|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"

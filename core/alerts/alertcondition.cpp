@@ -96,14 +96,9 @@ std::optional<SuspicionKind> suspicionOf(AlertCondition condition)
     }
 }
 
-bool appliesTo(const AlertRule& rule, const LockRecord& record, SteadyTime now)
-{
-    return !(rule.isShipped && isUnprovenLock(record)) && rule.filter.accepts(record, now);
-}
-
 bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
 {
-    return selectsFinding(rule, record, now) && appliesTo(rule, record, now);
+    return selectsFinding(rule, record, now) && rule.filter.accepts(record, now);
 }
 
 bool reportsStuckHolds(const AlertRule& rule)

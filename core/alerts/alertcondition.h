@@ -16,8 +16,6 @@ namespace lockscope {
 /// The suspicion that a condition builds on. A rule never fires for a lock that the table does not mark with it.
 [[nodiscard]] std::optional<SuspicionKind> suspicionOf(AlertCondition condition);
 
-/// Whether the rule's filter accepts the lock. A default rule also skips a key that may be data: isUnprovenLock().
-[[nodiscard]] bool appliesTo(const AlertRule& rule, const LockRecord& record, SteadyTime now);
 /// Whether filter and condition hold for this lock now. Only for what isToldByRecord().
 [[nodiscard]] bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now);
 

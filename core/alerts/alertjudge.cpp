@@ -554,7 +554,7 @@ void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& mo
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
         const AlertRule& rule = m_rules[i];
         const bool isTooFew = incident.condition == AlertCondition::LeaseExpired && incident.occurrences < rule.number;
-        if (!rule.isOn || isTooFew || rule.condition != incident.condition || !appliesTo(rule, *lock, moment.now))
+        if (!rule.isOn || isTooFew || rule.condition != incident.condition || !rule.filter.accepts(*lock, moment.now))
             continue;
 
         // The log reports a finding of a trace again and again, but only a new observation prolongs its alert.

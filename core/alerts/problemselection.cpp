@@ -127,8 +127,7 @@ void ProblemSelection::selectLosses(const ProblemReport& report, std::vector<Loc
         const LockRecord& lock = *loss.lock;
         const bool isLogged
             = wholeDatabases.contains(lock.database) || groups.contains({ lock.database, groupPatternOf(lock.key) });
-        // The log has no problem for such a key, but a custom rule may ask for its loss.
-        (isLogged || isUnprovenLock(lock) ? selected : m_losses).push_back(std::move(loss));
+        (isLogged ? selected : m_losses).push_back(std::move(loss));
     }
 }
 

@@ -62,9 +62,8 @@ Assessment assess(const LockRecord& record, SteadyTime now)
     const SteadyTime asOf = isConfirmed ? now : std::min(now, record.verifiedAt);
     Assessment verdict;
     static_cast<HoldFacts&>(verdict) = holdFactsOf(record, asOf);
-    const bool isJudged = mayHaveProblem(record) && !isUnprovenLock(record);
     if (const std::optional<RuleFinding> first
-        = isJudged ? firstFindingOf({ record, verdict, roleOf(record), asOf }) : std::nullopt) {
+        = mayHaveProblem(record) ? firstFindingOf({ record, verdict, roleOf(record), asOf }) : std::nullopt) {
         verdict.problem = problemKindOf(first->rule);
         verdict.rule = first->rule;
         verdict.severity = first->severity;

@@ -351,8 +351,6 @@ const HoldEvidence& evidenceIn(const LockRecord& record)
     return record.extras->evidence ? *record.extras->evidence : none;
 }
 
-bool isUnprovenLock(const LockRecord& record) { return restsOnlyOnScript(record) && evidenceIn(record).refusals == 0; }
-
 bool mustBeRenewed(const LockRecord& record) { return mandatoryRenewalOf(record).has_value(); }
 
 bool isInSlowStep(const LockRecord& record, const HoldFacts& facts)

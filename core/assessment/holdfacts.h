@@ -68,9 +68,6 @@ struct HoldFacts {
 
 /// The record's evidence, or empty evidence.
 [[nodiscard]] const HoldEvidence& evidenceIn(const LockRecord& record);
-/// Whether the key is listed only because of a cached script, and no trace has seen it refuse a client. It may be data,
-/// so it has no problem, gets no advice to release it, and raises no default alert. Cheap.
-[[nodiscard]] bool isUnprovenLock(const LockRecord& record);
 /// Whether the lock's library always renews its locks, and this lock can have that library's default lease.
 [[nodiscard]] bool mustBeRenewed(const LockRecord& record);
 /// Whether the renewals have stopped, but the holder is still connected, renews by itself, and keeps nobody waiting.

@@ -52,7 +52,7 @@ constexpr size_t mostSuggestedBatches = 10;
 bool isReleasable(const SharedLock& lock)
 {
     return PublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
-        && !holdsApplicationData(*lock) && !isUnprovenLock(*lock)
+        && !holdsApplicationData(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
 
@@ -67,10 +67,6 @@ QString dataAdvice(const LockRecord& lock)
 {
     if (holdsApplicationData(lock))
         return dataCollisionFix();
-    if (isUnprovenLock(lock)) {
-        return StepText::tr("Check whether the application uses this key as a lock, because its value may be an ID. If "
-                            "it is a lock, mark it as one.");
-    }
     return mayHoldApplicationData(lock) ? possibleDataAdvice() : QString();
 }
 
@@ -85,12 +81,23 @@ bool expiresWithoutWatchdog(const LockRecord& lock, const Assessment& verdict)
     return verdict.wasRenewed || (defaults && Milliseconds(lock.lease) <= defaults->ttl);
 }
 
+/// Whether the key and its value identify a library. A cached script shows only that some client has used the library.
+bool showsItsLibrary(const LockRecord& lock)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    const auto isLibrary = [&registry](FamilyId id) { return id != FamilyId::None && id != registry.byName("plain"); };
+    if (!isLibrary(lock.family) || lock.type != KeyType::String)
+        return isLibrary(lock.family);
+
+    KeySample sample { lock.key, lock.token, lock.hasDeadline() ? lock.lease.count() : -1 };
+    sample.explicitMatch = true;
+    return isLibrary(registry.recognise(sample).id);
+}
+
 /// A claim can store a library's kind of token too, so the library decides only while the group does not grow.
 bool isKnownLock(const SharedLock& lock)
 {
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    const bool isOfLibrary = lock->family != FamilyId::None && lock->family != registry.byName("plain");
-    return lock->extras->isMarked || (isOfLibrary && !evidenceIn(*lock).isGroupGrowing);
+    return lock->extras->isMarked || (showsItsLibrary(*lock) && !evidenceIn(*lock).isGroupGrowing);
 }
 
 /// SETNX without a TTL also reserves a unique name for good. Such keys accumulate, and nobody waits for them.

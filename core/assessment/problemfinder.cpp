@@ -715,12 +715,6 @@ void ProblemFinder::take(const LockDelta& delta)
     m_status = delta.status;
 }
 
-bool ProblemFinder::isUnproven(LockId id) const
-{
-    const auto found = m_candidates.constFind(id.slot);
-    return found != m_candidates.cend() && found->lock->id == id && isUnprovenLock(*found->lock);
-}
-
 bool ProblemFinder::isUndecided(bool isTraced) const
 {
     const auto isJobSought = [](const Candidate& one) { return jobStateOf(*one.lock) == JobState::Sought; };

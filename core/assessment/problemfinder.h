@@ -24,8 +24,6 @@ public:
     void take(const LockDelta& delta);
     /// As LockAccount::dropOverwrittenHolds().
     void dropOverwrittenHolds(const TraceReport& trace) { m_account.dropOverwrittenHolds(trace); }
-    /// isUnprovenLock() of a listed lock, as of the latest delta.
-    [[nodiscard]] bool isUnproven(LockId id) const;
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
     /// the watch does not list. `ProblemReport::duration` is that of the trace. `ended` has the problems that the
     /// caller has ended.

@@ -72,8 +72,8 @@ public:
     virtual void scanDeeply() { refresh(); }
     /// FamilyRegistry::instance() is another one: recognises with it from now on, and examines what is known anew.
     virtual void useNewFamilies() = 0;
-    /// Shows as well what may be a lock, or only counts it, from now on. By default nothing happens.
-    virtual void showPossible(bool /*show*/) { }
+    /// Sets WatchOptions::samplesAllPossible, from now on. By default nothing happens.
+    virtual void sampleAllPossible(bool /*all*/) { }
     /// Keeps what an operator says of one key, here and in the file of marks; nothing forgets it. Errors: Storage, and
     /// by default NotSupported.
     [[nodiscard]] virtual Status markKey(

@@ -198,11 +198,11 @@ void EngineWorker::rememberTaken(const QByteArray& key, const QByteArray& token,
         qCWarning(logDeployment).noquote() << errorMessage(noted.error());
 }
 
-void EngineWorker::showPossible(bool show)
+void EngineWorker::sampleAllPossible(bool all)
 {
-    m_options.watch.possible = show;
+    m_options.watch.samplesAllPossible = all;
     if (m_watch)
-        m_watch->showPossible(show);
+        m_watch->sampleAllPossible(all);
 }
 
 void EngineWorker::mark(qint32 database, const QByteArray& key, const KeyMarks::Entry& entry)

@@ -42,7 +42,7 @@ public:
     /// Recognises with these families from now on; they stay until the end of the process.
     void useFamilies(const FamilyRegistry& registry);
     /// Sets WatchOptions::possible, from now on.
-    void showPossible(bool show);
+    void sampleAllPossible(bool all);
     /// What an operator says of a key, from now on; nothing: forget it.
     void say(qint32 database, const QByteArray& key, std::optional<KeyMark> said);
     /// Applies the operators' marks that differ from those in use.

@@ -81,33 +81,17 @@ void EvidenceKeeper::saveLockKeysIn(const QString& file, const UsedLockKeys& pro
     m_promoted = &promoted;
 }
 
-void EvidenceKeeper::noteDoubtedKey(const LockRecord& lock)
-{
-    if (restsOnlyOnScript(lock) && m_listedByScript.size() < UsedLockKeys::mostKeys)
-        m_listedByScript.insert({ lock.database, lock.key });
-}
-
-/// One release or refusal is enough for a key that a cached script already suggests as a lock.
-bool EvidenceKeeper::showsUseAsLock(const TracedLock& lock) const
-{
-    if (!m_listedByScript.contains({ lock.database, lock.key }))
-        return isUsedAsLockInTrace(lock);
-
-    const bool wasReleased = lock.acquisitions > 0 && lock.releases > 0;
-    return (wasReleased || lock.refusalsOnHold > 0) && !lock.holdsData;
-}
-
 void EvidenceKeeper::saveLockKeys(const TraceReport& report)
 {
     if (!m_maySave || m_lockKeysFile.isEmpty())
         return;
 
     QList<LockPlace> keys;
-    for (const QList<TracedLock> traced = report.locks + report.stalledKeys; const TracedLock& lock : traced) {
+    for (const TracedLock& lock : report.locks) {
         // A trace recognizes every key that the watch lists, although a single scan might not.
         const LockPlace place(lock.database, lock.key);
         const bool needsMemory = !lock.isRecognised || m_promoted->contains(lock.key) || m_discovered.contains(place);
-        if (needsMemory && showsUseAsLock(lock))
+        if (needsMemory && isUsedAsLockInTrace(lock))
             keys += place;
     }
     if (const Status saved = keys.isEmpty() ? Status() : saveTracedLockKeys(m_lockKeysFile, keys); !saved)
@@ -157,14 +141,8 @@ void EvidenceKeeper::add(TraceReport& report)
     load();
     m_ledger.add(report);
     m_ledger.correct(report);
-    // A trace does not count a key among its locks if clients only try it once each.
-    for (const TracedLock& key : std::as_const(report.stalledKeys)) {
-        if (m_listedByScript.contains({ key.database, key.key }) && showsUseAsLock(key))
-            Q_EMIT lockUseSeen(key.key);
-    }
-
     for (const TracedLock& lock : std::as_const(report.locks)) {
-        if (!lock.isRecognised && showsUseAsLock(lock))
+        if (!lock.isRecognised && isUsedAsLockInTrace(lock))
             Q_EMIT lockUseSeen(lock.key);
 
         const LockPlace place(lock.database, lock.key);
@@ -177,7 +155,7 @@ void EvidenceKeeper::add(TraceReport& report)
             continue;
 
         const SharedLock listed = finder()(place);
-        if (!listed || isPossible(*listed) || (restsOnlyOnScript(*listed) && lock.refusalsOnHold > 0)) {
+        if (!listed || isPossible(*listed)) {
             m_discovered.insert(place);
             Q_EMIT lockDiscovered(lock.database, lock.key);
         }
@@ -214,8 +192,6 @@ void EvidenceKeeper::dropFixedMistakes(const ProblemReport& report)
 void EvidenceKeeper::apply(LockDelta& delta)
 {
     load();
-    for (const SharedLock& lock : delta.changed)
-        noteDoubtedKey(lock);
     m_ledger.apply(delta, finder());
     onChanged();
 }

@@ -67,8 +67,6 @@ private:
     [[nodiscard]] EvidenceLedger::Finder finder() const;
     void load();
     void save();
-    [[nodiscard]] bool showsUseAsLock(const TracedLock& lock) const;
-    void noteDoubtedKey(const LockRecord& lock);
     void saveLockKeys(const TraceReport& report);
     void onChanged();
 
@@ -78,7 +76,6 @@ private:
     QMap<QString, std::shared_ptr<EvidenceFile>> m_otherFiles; // by path
     EvidenceLedger m_ledger;
     QSet<LockPlace> m_discovered;
-    QSet<LockPlace> m_listedByScript; // the keys that the watch has listed with restsOnlyOnScript()
     QString m_lockKeysFile; // empty: none
     const UsedLockKeys* m_promoted = nullptr; // set together with m_lockKeysFile
     QTimer m_review;

@@ -382,9 +382,9 @@ void LiveDeployment::followMarks()
     });
 }
 
-void LiveDeployment::showPossible(bool show)
+void LiveDeployment::sampleAllPossible(bool all)
 {
-    d->thread.post([show](EngineWorker& worker) { worker.showPossible(show); });
+    d->thread.post([all](EngineWorker& worker) { worker.sampleAllPossible(all); });
 }
 
 Status LiveDeployment::markKey(qint32 database, const QByteArray& key, std::optional<KeyMark> mark)

@@ -56,7 +56,7 @@ public:
     void useNewFamilies() override;
     /// From now on, applies the marks that other processes set. An invalid file changes nothing.
     void followMarks();
-    void showPossible(bool show) override;
+    void sampleAllPossible(bool all) override;
     [[nodiscard]] Status markKey(qint32 database, const QByteArray& key, std::optional<KeyMark> mark) override;
     void setVerifyRate(int keysPerSecond) override;
     void cancelPending() override;

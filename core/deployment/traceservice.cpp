@@ -52,7 +52,7 @@ OldestLocks oldestLocksIn(const LockSnapshot& snapshot)
     std::vector<const LockRecord*> locks;
     for (const SharedLock& lock : snapshot.locks) {
         // The trace takes every seed for a lock, and would then not report the use that proves it one.
-        if (!isPossible(*lock) && !restsOnlyOnScript(*lock))
+        if (!isPossible(*lock))
             locks.push_back(&*lock);
     }
     const auto kept = locks.begin() + qsizetype(std::min(locks.size(), mostTraceSeeds));

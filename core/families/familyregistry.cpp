@@ -38,6 +38,8 @@ constexpr const char* declaredGroupRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the families file declares a lock group with this name");
 constexpr const char* markedCollectionRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key is marked as a lock, so its members are its holders");
+constexpr const char* onlyScriptDoubt = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "only a cached script suggests a lock, and the value may be an ID or an API key");
 constexpr const char* cachedScriptRule = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "the value has the form of a redis-py token, and the server has cached its release script");
 constexpr float likely = 0.5F;
@@ -305,7 +307,7 @@ std::optional<FamilyMatch> FamilyRegistry::recogniseByScript(const KeySample& sa
     if (byItself == Verdict::Lock || (hasTtl && byItself == Verdict::Possible))
         return {};
 
-    const float confidence = hasTtl ? leastLockConfidence / 2 : leastLockConfidence;
+    const float confidence = hasTtl ? leastLockConfidence / 2 : lostTtlConfidence;
     return FamilyMatch { byName(redisPyFamily), { confidence, cachedScriptRule, onlyScriptDoubt }, Verdict::Possible };
 }
 

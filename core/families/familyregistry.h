@@ -27,6 +27,7 @@ struct FamilyMatch {
     Recognition recognition;
     Verdict own = Verdict::None; ///< without what the operator said of the key's name; None without a match
     bool isMarked = false; ///< the operator has marked the key as a lock
+    bool isOnlyByValue = false; ///< a possible lock whose name and TTL say nothing for a lock
 };
 
 struct GroupMatch {
@@ -78,8 +79,7 @@ public:
     /// between SETNX and EXPIRE leaves such a key.
     [[nodiscard]] FamilyMatch recogniseWithLostTtl(const KeySample& sample, const FamilySet& served = {}) const;
     /// For a key that is no lock by itself: a match if it has redis-py's random token under a name that does not
-    /// suggest data, and the server has cached the release script. Without a TTL, the key is listed, with
-    /// `onlyScriptDoubt`. The caller has to check that few similar keys exist.
+    /// suggest data, and the server has cached the release script. The match is only a possible lock.
     [[nodiscard]] std::optional<FamilyMatch> recogniseByScript(const KeySample& sample, const FamilySet& served) const;
     /// What a key that was recognised as this family's says, with the number of all holders where only some were read.
     [[nodiscard]] LockReading read(FamilyId id, const KeySample& sample) const;

@@ -83,6 +83,7 @@ struct LockEvent {
     bool certain = true;
     /// Evicted, Forgotten: the cause. Released, HolderChanged: a loss of this kind cannot be ruled out.
     LossCause loss = LossCause::None;
+    bool isOfPossibleLock = false; ///< not recorded
     bool forced = false; ///< Released, HolderChanged: the audit log has a force-release of this hold
     bool overwritten = false; ///< Released: application data has replaced the token; not recorded
     bool replacedInPlace = false; ///< HolderChanged: a write replaced a string that was never deleted; not recorded

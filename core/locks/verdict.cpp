@@ -11,11 +11,6 @@ Verdict verdictOf(const LockRecord& record) { return record.ownVerdict; }
 
 bool isPossible(const LockRecord& record) { return verdictAt(record.confidence) == Verdict::Possible; }
 
-bool restsOnlyOnScript(const LockRecord& record)
-{
-    return record.extras->doubt && qstrcmp(record.extras->doubt, onlyScriptDoubt) == 0;
-}
-
 QString doubtText(const LockRecord& record)
 {
     const char* doubt = record.extras->doubt;

@@ -28,11 +28,6 @@ inline constexpr float leastLockConfidence = 0.5F;
 [[nodiscard]] Verdict verdictOf(const LockRecord& record);
 /// Whether it is shown as something that may be a lock, not as one: here the operator's pattern counts.
 [[nodiscard]] bool isPossible(const LockRecord& record);
-/// The doubt of a key that only a cached script suggests as a lock. Recordings store the text, so it must not change.
-inline constexpr const char* onlyScriptDoubt = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "only a cached script suggests a lock, and the value may be an ID or an API key");
-/// Whether the record has that doubt.
-[[nodiscard]] bool restsOnlyOnScript(const LockRecord& record);
 /// What speaks against a lock, for people; empty where nothing does.
 [[nodiscard]] QString doubtText(const LockRecord& record);
 

@@ -54,7 +54,7 @@ QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool i
         return isBatch ? ReleaseAdviceText::tr("Recommendation: uncheck the keys that contain data.")
                        : ReleaseAdviceText::tr("Recommendation: keep this data, and rename the lock.");
     }
-    if (isUnprovenLock(hold)) {
+    if (isPossible(hold)) {
         return isBatch ? ReleaseAdviceText::tr("Recommendation: first check that these keys are locks.")
                        : ReleaseAdviceText::tr("Recommendation: first check that this key is a lock.");
     }
@@ -85,7 +85,7 @@ QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch, bool 
 {
     const AdvisedHold& riskiest = *std::ranges::max_element(holds, {}, [](const AdvisedHold& one) {
         const Assessment& verdict = one.verdict;
-        return std::tuple(verdict.holdsData, isUnprovenLock(*one.hold), rules::isTakenOver(*one.hold),
+        return std::tuple(verdict.holdsData, isPossible(*one.hold), rules::isTakenOver(*one.hold),
             verdict.liveness == Liveness::Alive,
             verdict.liveness != Liveness::Gone || !verdict.isWarning() || verdict.isPresumed);
     });
@@ -96,7 +96,7 @@ QString newTtlAdvice(const std::vector<AdvisedHold>& holds, bool isBatch)
 {
     // An expiry deletes data, and ends a takeover, just as a release does.
     const auto mustStay = [](const AdvisedHold& one) {
-        return one.verdict.holdsData || isUnprovenLock(*one.hold) || rules::isTakenOver(*one.hold);
+        return one.verdict.holdsData || isPossible(*one.hold) || rules::isTakenOver(*one.hold);
     };
     if (std::ranges::any_of(holds, mustStay))
         return releaseAdvice(holds, isBatch, true);

@@ -28,15 +28,6 @@ void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vecto
 
 void ProblemLog::take(const LockDelta& delta)
 {
-    // A server that drops data has not lost a lock.
-    const auto mayBeLostData
-        = [this](const LockEvent& event) { return isLoss(event) && m_finder.isUnproven(event.id); };
-    if (std::ranges::any_of(delta.events, mayBeLostData)) {
-        LockDelta ofLocks = delta;
-        std::erase_if(ofLocks.events, mayBeLostData);
-        return take(ofLocks);
-    }
-
     m_succession.take(delta, m_clock->now());
     m_finder.take(delta);
     m_endedHolds.take(delta);

@@ -92,7 +92,7 @@ struct LockMeter::Present {
     {
         const bool lacksTtl = lock.state == LockState::NoTtl;
         // The role is looked up last, because few locks can change the result.
-        if ((age <= oldestUnexpected && !lacksTtl) || isUnprovenLock(lock) || isLongHoldNormal(lock, now))
+        if ((age <= oldestUnexpected && !lacksTtl) || isLongHoldNormal(lock, now))
             return;
         oldestUnexpected = std::max(oldestUnexpected, age);
         unexpectedWithoutTtl += lacksTtl ? 1 : 0;

@@ -646,7 +646,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.clientEvidence = m_verifier.clientEvidence();
     status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
-    status.possible = m_tracker.possible().count();
+    status.possible = m_tracker.possibleCount();
     status.nonLocks = m_tracker.nonLocks().count();
     status.possibleSample = m_tracker.possibleSample();
     if (m_options.holds)

@@ -21,6 +21,9 @@ LockTracker::Options trackerOptions(const WatchOptions& options, bool keysMove)
     LockTracker::Options result;
     result.explicitMatch = options.hasExplicitMatch();
     result.possible = options.possible;
+    // The key that the operator asks about may be one of a crowd.
+    result.samplesAllPossible
+        = options.samplesAllPossible || !options.namedKey.isEmpty() || !options.soughtName.isEmpty();
     result.marks = options.marks;
     result.namedKey = options.namedKey;
     result.families = options.families;
@@ -302,13 +305,12 @@ void WatchedDatabases::reviewHolds()
     forEach([](WatchedDatabase& place) { place.tracker.reviewAllHolds(); });
 }
 
-void WatchedDatabases::showPossible(bool show)
+void WatchedDatabases::sampleAllPossible(bool all)
 {
-    if (std::exchange(m_options.possible, show) == show)
+    if (std::exchange(m_options.samplesAllPossible, all) == all)
         return;
-    forEach([show](WatchedDatabase& place) {
-        place.tracker.showPossible(show);
-        if (place.watcher)
+    forEach([all](WatchedDatabase& place) {
+        if (place.tracker.sampleAllPossible(all) && place.watcher)
             place.watcher->examineAnew();
     });
 }

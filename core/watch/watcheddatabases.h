@@ -44,7 +44,7 @@ public:
     void setVerifyRate(int keysPerSecond);
     /// Other families from now on; outlives this object.
     void useFamilies(const FamilyRegistry& registry);
-    void showPossible(bool show);
+    void sampleAllPossible(bool all);
     void reviewHolds();
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     /// Everything but what is measured over all.

@@ -465,10 +465,10 @@ void WatchEngine::useMarks(const KeyMarks& marks, const QByteArray& key)
 
 void WatchEngine::reviewHolds() { d->places.reviewHolds(); }
 
-void WatchEngine::showPossible(bool show)
+void WatchEngine::sampleAllPossible(bool all)
 {
-    d->options.possible = show;
-    d->places.showPossible(show);
+    d->options.samplesAllPossible = all;
+    d->places.sampleAllPossible(all);
 }
 
 void WatchEngine::setVerifyRate(int keysPerSecond) { d->places.setVerifyRate(keysPerSecond); }

@@ -66,8 +66,8 @@ public:
     void useFamilies(const FamilyRegistry& registry);
     /// Sets WatchOptions::marks, from now on; they differ for this key.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
-    /// Sets WatchOptions::possible, from now on.
-    void showPossible(bool show);
+    /// Sets WatchOptions::samplesAllPossible, from now on.
+    void sampleAllPossible(bool all);
     /// Compares all holds with the earlier ones and the usual hold times now, instead of in the background.
     void reviewHolds();
     /// The operator's answer to the question whether to switch notifications on.

@@ -26,6 +26,7 @@ struct WatchOptions {
     QByteArray soughtName {}; ///< job queues whose keys fit this name are read first
     KeyMarks marks {}; ///< what is known of single keys
     bool possible = false; ///< also what may be a lock; it is only counted otherwise
+    bool samplesAllPossible = false; ///< WatchStatus::possibleSample has all keys of a crowd, and not only a few
     bool deep = false; ///< reads every candidate key instead of sampling large groups
     DatabaseChoice databases; ///< none: the one of the URI
     Pace pace = Pace::Auto;

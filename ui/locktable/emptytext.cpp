@@ -75,7 +75,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.possible > 0)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
-                "lockscope::EmptyText", "Some keys may be locks. To show them, click the button next to the filter.");
+                "lockscope::EmptyText", "Some keys may be locks. They are listed below as possible locks.");
     if (otherDatabasesSpot(status))
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(

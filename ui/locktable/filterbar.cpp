@@ -9,7 +9,6 @@
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
-#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "families/familyregistry.h"
 #include "locktable/wordcompleter.h"
@@ -63,19 +62,13 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     , m_edit(new QLineEdit(this))
     , m_counts(new QLabel(this))
     , m_remarks(new QLabel(this))
-    , m_possible(new QToolButton(this))
     , m_row(new QHBoxLayout(this))
     , m_menu(new QMenu(this))
 {
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->addWidget(m_edit, 1);
     m_row->setSpacing(8);
-    addParts(m_row, { m_counts, m_possible });
-    m_possible->setCheckable(true);
-    m_possible->setToolTip(
-        tr("Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence."));
-    m_possible->hide();
-    connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
+    m_row->addWidget(m_counts);
     addClearButton(m_edit);
     buildMenu();
     m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
@@ -110,16 +103,6 @@ void FilterBar::setCounts(qsizetype shown, qsizetype total, Picture picture)
     showCounts();
 }
 
-void FilterBar::setPossible(quint64 keys)
-{
-    m_possibleKeys = keys;
-    m_possible->setText(tr("%Ln possible locks", "keys", int(keys)));
-    m_possible->setVisible(keys > 0 || m_possible->isChecked());
-    showCounts();
-}
-
-bool FilterBar::showsPossible() const { return m_possible->isChecked(); }
-
 void FilterBar::setArranging(bool arranging)
 {
     m_isArranging = arranging;
@@ -129,12 +112,8 @@ void FilterBar::setArranging(bool arranging)
 void FilterBar::showCounts()
 {
     const bool filtered = !m_edit->text().trimmed().isEmpty();
-    // With those that may be locks in the table, only the rest is called so.
-    const qsizetype doubtful = showsPossible() ? std::min(qsizetype(m_possibleKeys), m_total) : 0;
-    QString text = tr("%Ln locks", nullptr, int(m_total - doubtful));
-    if (filtered)
-        text = doubtful > 0 ? tr("%1 of %Ln rows", nullptr, int(m_total)).arg(QLocale().toString(qlonglong(m_shown)))
-                            : tr("%1 of %Ln locks", nullptr, int(m_total)).arg(QLocale().toString(qlonglong(m_shown)));
+    QString text = filtered ? tr("%1 of %Ln locks", nullptr, int(m_total)).arg(QLocale().toString(qlonglong(m_shown)))
+                            : tr("%Ln locks", nullptr, int(m_total));
     if (m_picture == Picture::Scanning)
         text = tr("%1 so far", "a number of locks").arg(text);
     else if (m_picture == Picture::Partial)

@@ -28,11 +28,8 @@ public:
     };
     /// How many locks pass, of how many.
     void setCounts(qsizetype shown, qsizetype total, Picture picture);
-    /// How many keys may be locks; a switch beside the count shows them.
-    void setPossible(quint64 keys);
     /// How many locks the filter hides only because their age is unknown; shown among the remarks.
     void setUnknownAges(quint64 locks);
-    [[nodiscard]] bool showsPossible() const;
     /// A new order or filter is being worked out.
     void setArranging(bool arranging);
     [[nodiscard]] QString text() const;
@@ -55,7 +52,6 @@ public:
 Q_SIGNALS:
     void downPressed(); ///< in the search field; the filter is current, and the table gets the focus next
     void filterChanged(const lockscope::LockFilter& filter); ///< once typing pauses
-    void possibleToggled(bool shown);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -71,8 +67,6 @@ private:
     QLabel* m_counts;
     QLabel* m_remarks;
     QString m_filterRemarks;
-    QToolButton* m_possible;
-    quint64 m_possibleKeys = 0;
     qsizetype m_shown = 0;
     qsizetype m_total = 0;
     Picture m_picture = Picture::Whole;

@@ -26,6 +26,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/possiblesection.h"
 #include "locktable/trendsampler.h"
 #include "locktable/viewsmenu.h"
 #include "operations/heldlocks.h"
@@ -218,7 +219,8 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(activity, &ActivityControl::summed, m_monitor, &MonitorControl::setActivity);
     auto* page = new LocksPage(context,
         { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), details()->takeHeading(),
-            m_table->holderHint(), m_story->results(), rows->menu(), rows->normalAction(), activity->pane() });
+            m_table->holderHint(), m_table->possibleLocks(), m_story->results(), rows->menu(), rows->normalAction(),
+            activity->pane() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);

@@ -177,6 +177,7 @@ void LocksPage::buildSplitters()
     column->addWidget(m_parts.filter->remarks()); // below the rows, so that it does not move them
     column->addWidget(m_parts.holderHint);
     column->addWidget(m_parts.matches);
+    column->addWidget(m_parts.possibleLocks);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
     m_listAndActivity = new ActivitySplitter(locks, *m_parts.table, m_parts.activity);

@@ -33,6 +33,7 @@ public:
         QWidget* details;
         QWidget* verdict; ///< the heading of the details
         QWidget* holderHint;
+        QWidget* possibleLocks;
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned
         QAction* normalAction; ///< not owned

@@ -18,6 +18,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/possiblesection.h"
 #include "locktable/recentchangepaint.h"
 #include "locktable/selectedholds.h"
 #include "locktable/unknownagecounter.h"
@@ -58,11 +59,13 @@ TableControl::TableControl(const WindowContext& context)
     , m_viewsMenu(new ViewsMenu(m_savedViews, context.registry.action(ActionId::SaveView), context.window))
     , m_markMenu(new QMenu(tr("&Mark as"), context.window))
     , m_holderHint(mutedLabel(tr("No holder is known. Diagnose may find them."), context.window))
+    , m_possible(new PossibleSection(m_session.clock(), context.window))
 {
     m_view->setAccessibleName(tr("Locks"));
     buildOffers();
     wireHolderHint();
     wireFilter();
+    wirePossibleLocks();
     wireViews();
     wireLooks();
     wireSelection();
@@ -76,7 +79,7 @@ TableControl::TableControl(const WindowContext& context)
         m_view->selectedHolds().forgetAll();
         m_wantedHolds.clear();
         if (m_session.deployment()) {
-            m_session.deployment()->showPossible(m_filterBar->showsPossible());
+            m_session.deployment()->sampleAllPossible(m_possible->isUnfolded());
             m_session.deployment()->lookFor(LockFilter::parse(m_filterBar->text()).soughtKeys());
         }
     });
@@ -152,14 +155,25 @@ void TableControl::wireFilter()
         m_filterBar->setArranging(arranging);
         showEmptyText();
     });
-    connect(m_filterBar, &FilterBar::possibleToggled, this, [this](bool shown) {
-        if (m_session.deployment())
-            m_session.deployment()->showPossible(shown);
-        showCounts();
-    });
     connect(m_context.registry.action(ActionId::Filter), &QAction::triggered, m_filterBar, &FilterBar::focusSearch);
     connect(m_context.registry.action(ActionId::FocusTable), &QAction::triggered, m_view,
         [this] { m_view->setFocus(Qt::ShortcutFocusReason); });
+}
+
+void TableControl::wirePossibleLocks()
+{
+    connect(m_filterBar, &FilterBar::filterChanged, m_possible, &PossibleSection::setFilter);
+    connect(m_possible, &PossibleSection::unfoldedChanged, this, [this](bool isUnfolded) {
+        if (m_session.deployment())
+            m_session.deployment()->sampleAllPossible(isUnfolded);
+    });
+    connect(m_possible, &PossibleSection::keyOpened, this, [this](qint32 database, const QByteArray& key) {
+        sendLockRequest(*m_possible, LockRequest::Action::Show, { { { key, database } } });
+    });
+    connect(
+        m_possible, &PossibleSection::keyMarked, this, [this](qint32 database, const QByteArray& key, KeyMark mark) {
+            markKeys({ { database, key } }, mark);
+        });
 }
 
 /// A filter deselects the rows that it hides. Pinned rows stay visible, but must not pass for its result either.
@@ -376,7 +390,12 @@ void TableControl::apply(LockDelta&& delta)
 void TableControl::fillMarkMenu()
 {
     const auto add = [this](const QString& text, std::optional<KeyMark> mark) {
-        connect(m_markMenu->addAction(text), &QAction::triggered, this, [this, mark] { markSelected(mark); });
+        connect(m_markMenu->addAction(text), &QAction::triggered, this, [this, mark] {
+            QList<KeyMarks::Place> keys;
+            for (const QList<LockRecord> selected = selectedLocks(); const LockRecord& lock : selected)
+                keys.emplace_back(lock.database, lock.key);
+            markKeys(keys, mark);
+        });
     };
     add(tr("A &lock"), KeyMark::Lock);
     add(tr("&Not a lock"), KeyMark::None);
@@ -384,19 +403,18 @@ void TableControl::fillMarkMenu()
     connect(&m_session, &Session::momentChanged, m_markMenu, [this] { m_markMenu->setEnabled(!m_session.past()); });
 }
 
-void TableControl::markSelected(std::optional<KeyMark> mark) const
+void TableControl::markKeys(const QList<KeyMarks::Place>& keys, std::optional<KeyMark> mark) const
 {
-    const QList<LockRecord> selected = selectedLocks();
-    for (const LockRecord& record : selected) {
+    for (const auto& [database, key] : keys) {
         if (!m_session.deployment())
             break;
-        if (const Status kept = m_session.deployment()->markKey(record.database, record.key, mark); !kept)
+        if (const Status kept = m_session.deployment()->markKey(database, key, mark); !kept)
             return m_context.notice.showError(kept.error());
     }
     if (mark == KeyMark::None)
         m_context.notice.showMessage(Tone::Neutral,
             tr("%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.", nullptr,
-                int(selected.size())));
+                int(keys.size())));
 }
 
 void TableControl::refresh()
@@ -415,7 +433,7 @@ void TableControl::showCounts()
     FilterBar::Picture picture = health == Health::Live ? FilterBar::Picture::Whole : FilterBar::Picture::Partial;
     if (health == Health::Scanning || health == Health::Rescanning)
         picture = FilterBar::Picture::Scanning;
-    m_filterBar->setPossible(status.possible);
+    m_possible->setPossibleLocks(status.possibleSample, status.possible, status.databases.size() > 1);
 
     // The total changes with every brief hold, and would contradict their snapshot.
     const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;

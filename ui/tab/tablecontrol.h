@@ -18,6 +18,7 @@ class LockFilter;
 class LockTableModel;
 class LockTableView;
 struct LockDelta;
+class PossibleSection;
 class ViewsMenu;
 
 /// What the table shows, and what it says while it is empty: joins table, filter and saved views to the
@@ -31,6 +32,7 @@ public:
     [[nodiscard]] LockTableView* view() const { return m_view; }
     [[nodiscard]] FilterBar* filterBar() const { return m_filterBar; }
     [[nodiscard]] QLabel* holderHint() const { return m_holderHint; } ///< hidden unless it applies
+    [[nodiscard]] PossibleSection* possibleLocks() const { return m_possible; } ///< likewise
     [[nodiscard]] ViewsMenu* viewsMenu() const { return m_viewsMenu; }
     [[nodiscard]] QMenu* markMenu() const { return m_markMenu; } ///< what an operator says of the selected keys
     [[nodiscard]] LockTableModel* model() const { return m_model; }
@@ -58,11 +60,12 @@ private:
     void buildOffers();
     void wireHolderHint();
     void wireFilter();
+    void wirePossibleLocks();
     void wireViews();
     void wireLooks();
     void wireSelection();
     void fillMarkMenu();
-    void markSelected(std::optional<KeyMark> mark) const;
+    void markKeys(const QList<KeyMarks::Place>& keys, std::optional<KeyMark> mark) const;
     void applyView(const SavedView& view);
     void deselectOwnLocksOutside(const LockFilter& filter);
     [[nodiscard]] const LockRecord* exactMatch() const;
@@ -83,6 +86,7 @@ private:
     ViewsMenu* m_viewsMenu;
     QMenu* m_markMenu;
     QLabel* m_holderHint;
+    PossibleSection* m_possible;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
     QString m_user;
     std::optional<QByteArray> m_searchedKey; // of the selected row, if the search has selected it

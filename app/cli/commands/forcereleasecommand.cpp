@@ -146,7 +146,7 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
         session.note(leftOutText(selection.possibleCount()));
     // The exit code does not show these keys, so --quiet must not hide them.
     if (selection.onlyByNameCount() > 0)
-        session.complain(Cli::tr("left out: %n matching possible locks whose values look like data (%1). --possible "
+        session.complain(Cli::tr("left out: %n matching possible locks that are probably data (%1). --possible "
                                  "does not include such keys. To release one, pass its KEY with --any-token",
             nullptr, pluralCount(selection.onlyByNameCount()))
                              .arg(selection.onlyByNameText()));

@@ -21,6 +21,8 @@
 #include "reports/lockjson.h"
 #include "table/filterremarks.h"
 #include "table/lockorder.h"
+#include "table/possiblelist.h"
+#include "table/secretpossible.h"
 #include "table/unknownage.h"
 
 #include <algorithm>
@@ -90,6 +92,7 @@ private:
     void writeLocks(Session& session, const LockSnapshot& snapshot) const;
     [[nodiscard]] QString summary(const LockSnapshot& snapshot, qsizetype locks) const;
     void tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const;
+    void namePossibleLocks(Session& session, const LockSnapshot& snapshot) const;
 
     TableChoice m_choice;
     [[nodiscard]] Result<int> tellPast(Session& session);
@@ -214,6 +217,21 @@ QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) cons
     return Cli::tr("%1 matching (total: %2)").arg(lockCount(snapshot)).arg(all);
 }
 
+void ListCommand::namePossibleLocks(Session& session, const LockSnapshot& snapshot) const
+{
+    if (!m_choice.columns.empty() || invocation().deployment.watch.possible)
+        return;
+
+    const QList<PossibleLock> likeliest = likeliestPossibleLocks(
+        snapshot.status.possibleSample, m_choice.filter.value_or(LockFilter()), snapshot.takenAt);
+    for (const PossibleLock& key : likeliest) {
+        const QString line = possibleLockLine(key, snapshot.takenAt);
+        session.note(snapshot.status.databases.size() > 1
+                ? Cli::tr("possible lock in database %1: %2").arg(QString::number(key.database), line)
+                : Cli::tr("possible lock: %1").arg(line));
+    }
+}
+
 void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const
 {
     // Almost every server with a cache is sampled, so sampling gets its own line only if nothing was found.
@@ -222,6 +240,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
     if (isSampled && !snapshot.locks.empty())
         parts.insert(1, Cli::tr("keys skipped by sampling: %1 (see --deep)").arg(snapshot.status.sampledOut));
     session.note(parts.join(QStringLiteral(" - ")));
+    namePossibleLocks(session, snapshot);
     if (m_stuck && !isWatched())
         session.note(Cli::tr(
             "a single snapshot cannot show renewals. Add --duration 30s to watch the locks before they are listed"));
@@ -291,6 +310,7 @@ Result<int> ListCommand::run(Session& session)
     if (m_at)
         return tellPast(session);
     invocation().deployment.presumesAges = true;
+    invocation().deployment.watch.samplesAllPossible = m_choice.filter.has_value();
     Result<LockSnapshot> snapshot = isWatched() ? session.listAfter(m_duration) : session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());
@@ -303,6 +323,7 @@ Result<int> ListCommand::run(Session& session)
     // Without --quiet, the JSON or tell() reports the blind spots of the scan.
     session.noteCoverage(invocation().quiet ? coverage : ages);
     arrange(*snapshot, session.streams().outIsTerminal);
+    hidePossibleSecrets(snapshot->locks);
     if (invocation().json) {
         if (const std::optional<BlindSpot> others = otherDatabasesSpot(snapshot->status))
             coverage.add(*others);

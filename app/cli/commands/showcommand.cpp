@@ -138,7 +138,6 @@ ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
     const bool isCardOfHold = bool(shown.described.sheet.hold);
     const bool isLockByTrace = isCardOfHold && !shown.mark && verdictAt(seen.confidence) != Verdict::Lock
         && verdictAt(shown.described.sheet.hold->confidence) == Verdict::Lock;
-    const bool isProven = isCardOfHold && seen.restsOnlyOnScript && !isUnprovenLock(*shown.described.sheet.hold);
     const bool hasPlainState = seen.noLock.isEmpty() && seen.nodes.isEmpty();
     ShownFields fields { { QT_TRANSLATE_NOOP("lockscope::Cli", "state"),
         seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock, hasPlainState } };
@@ -158,7 +157,7 @@ ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
                   isLockByTrace ? Cli::tr("lock: a trace found that it blocks clients")
                                 : recognitionText(seen, shown.mark),
                   !shown.mark || shown.described.card.tone == CardTone::Muted },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), isLockByTrace || isProven ? QString() : seen.doubt },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), isLockByTrace ? QString() : seen.doubt },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "mode"),
                   seen.mode == LockMode::Exclusive ? QString() : QString(lockModeName(seen.mode)) } };
 }

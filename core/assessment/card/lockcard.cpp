@@ -192,8 +192,6 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
     const LockRecord& lock = *hold.lock;
     const bool canTrace = !context.target.isTraceRefused && !evidenceIn(lock).isTraced();
     const bool isStuck = isProbablyStuck(lock);
-    if (isUnprovenLock(lock) && (!canTrace || context.target.hasDiagnosed(lock.key)))
-        return { adviceInsteadOfRelease(lock, hold.verdict) };
     if (!canTrace && isStuck)
         return { CardWords::tr("Check whether the holder is still running before you force-release the lock.") };
 
@@ -362,8 +360,6 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted)
             setProblemVerdict(card, problem);
     } else {
-        if (isUnprovenLock(*lock))
-            card.reason = doubtText(*lock);
         card.next = stepWithoutProblem(hold, context);
     }
 

@@ -28,7 +28,7 @@ bool needsRunningHolder(const LockRecord& lock)
 {
     const LockRole role = roleOf(lock).role;
     const bool isHeldByProcess = role == LockRole::Mutex || role == LockRole::Leader || role == LockRole::Schedule;
-    return isHeldByProcess && !isPossible(lock) && !isUnprovenLock(lock) && !rules::isTakenOver(lock);
+    return isHeldByProcess && !isPossible(lock) && !rules::isTakenOver(lock);
 }
 
 QByteArray processOfSingleHolder(const LockRecord& lock)

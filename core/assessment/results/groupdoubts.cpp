@@ -621,7 +621,8 @@ MaybeDoubt possibleLockDoubt(const GroupCase& group, SteadyTime now)
     return GroupDoubt { { .cause = LeadCause::PossibleLock,
                             .count = 1,
                             .durationMs = until(oldest.unchangedSince, now).count(),
-                            .ttlMs = oldest.deadline == noDeadline ? -1 : until(now, oldest.deadline).count() },
+                            .ttlMs = oldest.deadline == noDeadline ? -1 : until(now, oldest.deadline).count(),
+                            .isOfCrowd = oldest.crowd != 0 },
         { oldest.key } };
 }
 

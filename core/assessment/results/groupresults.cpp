@@ -171,6 +171,29 @@ void addMemoryToCases(GroupCases& cases, const Recollection& memory, const Query
     }
 }
 
+/// A crowd is one lead, so only the group of its likeliest key gets its keys.
+void addPossibleLocksToCases(GroupCases& cases, const QList<PossibleLock>& keys, const QueryMatcher* matcher)
+{
+    constexpr qsizetype mostGroups = 64;
+    QSet<LockPlace> groups;
+    QHash<std::pair<qint32, quint64>, QByteArray> groupsOfCrowds;
+    for (const PossibleLock& key : keys) {
+        const bool isInCrowd = key.crowd != 0;
+        if (key.isOnlyByValue || (isInCrowd && matcher && !matcher->concerns(key.database, key.key)))
+            continue;
+
+        const LockPlace group(key.database, groupPatternOf(key.key));
+        const std::pair crowd(key.database, key.crowd);
+        const bool isRepresented = isInCrowd && groupsOfCrowds.value(crowd, group.second) != group.second;
+        if (isRepresented || (groups.size() >= mostGroups && !groups.contains(group)))
+            continue;
+
+        groups.insert(group);
+        groupsOfCrowds.insert(crowd, group.second);
+        cases.of(key.database, group.second, key.key).possible.push_back(&key);
+    }
+}
+
 /// A trace follows a key that the operator named, even if that key never exists.
 bool wasGroupSeen(const GroupCase& group)
 {
@@ -214,7 +237,7 @@ auto rankOfResult(const GroupSummary& group)
         : lead.cause >= LeadCause::JobMissing               ? lead.durationMs / 1000
                                                             : lead.count;
     return std::tuple(std::min(group.result, GroupResult::Working), group.pattern.isEmpty(),
-        isLead ? lead.cause : LeadCause::Remark, isLead ? -weight : 0);
+        isLead ? lead.cause : LeadCause::Remark, isLead && lead.isOfCrowd, isLead ? -weight : 0);
 }
 
 } // namespace
@@ -232,8 +255,7 @@ void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const s
         = trace ? addTraceToCases(cases, *trace, held, report) : std::deque<SharedLock>();
     if (report.memory)
         addMemoryToCases(cases, *report.memory, matcher);
-    for (const PossibleLock& key : finder.possibleLocks())
-        cases.ofKey(key.database, key.key).possible.push_back(&key);
+    addPossibleLocksToCases(cases, finder.possibleLocks(), matcher);
 
     const ErrorTrend::Failure denials = finder.errors().recentErrors("NOPERM");
     const ErrorTrend::Failure errors = denials.count > 0 ? denials : finder.errors().recentErrors("ERR");

@@ -73,6 +73,7 @@ struct Lead {
     qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did
     bool lacksPermits = false; ///< WaitedWhileFree: each of the keys is a semaphore without permits, and so is not free
     bool isAgeProven = true; ///< open holds: false if `durationMs` may be too high
+    bool isOfCrowd = false; ///< PossibleLock: the key stands for many with similar names
     HoldFault holdFault = HoldFault::None; ///< Expiries: of the traced hold that is shown
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not

@@ -11,6 +11,7 @@
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "locks/status/possiblelock.h"
 
 #include <QCoreApplication>
 
@@ -193,6 +194,8 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
                  .arg(age);
+    if (lead.isOfCrowd)
+        facts += LeadWords::tr("More than %1 keys have similar names.").arg(mostSimilarKeys);
     if (!lead.isAgeProven)
         facts += LeadWords::tr("That time is unproven.");
     if (!lead.name.isEmpty())

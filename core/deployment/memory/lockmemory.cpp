@@ -25,6 +25,7 @@
 #include "problems/incidentproblems.h"
 #include "watch/holds/holdhistory.h"
 #include "watch/holds/holdreview.h"
+#include "watch/scanning/possiblesample.h"
 #include "watch/state/storewalk.h"
 
 namespace lockscope {
@@ -85,9 +86,6 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
 bool wasSeenUsedAsLock(const LockRecord& lock, const UsedLockKeys& keys)
 {
     const HoldEvidence& evidence = evidenceIn(lock);
-    if (restsOnlyOnScript(lock))
-        return !isUnprovenLock(lock) || keys.contains(lock.key);
-
     // Clients also poll ordinary data.
     if (wasTracedAsBlocking({ lock.database, lock.key }, evidence))
         return evidence.refusals > 0 || !mayHoldApplicationData(lock);
@@ -99,13 +97,6 @@ bool wasSeenUsedAsLock(const LockRecord& lock, const UsedLockKeys& keys)
 /// One read sees neither the age that an earlier read has erased, nor that clients use a doubtful key as a lock.
 SharedLock withEarlierVerdict(const SharedLock& read, bool isUsedAsLock, SteadyTime heldSince, SteadyTime now)
 {
-    if (isUsedAsLock && restsOnlyOnScript(*read)) {
-        LockRecord proven = *read;
-        proven.confidence = leastLockConfidence;
-        proven.extras.set(&LockExtras::doubt, nullptr);
-        return withEarlierVerdict(proven, true, heldSince, now);
-    }
-
     if (verdictAt(read->confidence) == Verdict::Lock)
         return assess(*read, now).isWarning() ? read : withPresumedAge(read, heldSince, now);
     if (read->family == FamilyId::None
@@ -520,8 +511,9 @@ void LockMemory::finishAgeSearch(AgeSearch& search)
 
     AgeUpdate update { m_places.lineage, search.oldest.take(), endedFlags() };
     // The scan has also reset the idle times of the possible locks, which the table does not list.
-    for (const PossibleLock& key : m_watch->status().possibleSample) {
-        if (key.hold && isAgeWorthStoring(*key.hold) && !m_watch->find(key.database, key.key))
+    for (const QList<PossibleLock> likeliest = m_watch->status().possibleSample.mid(0, PossibleSample::mostAgedKeys);
+         const PossibleLock& key : likeliest) {
+        if (key.isAgeStorable && isAgeWorthStoring(*key.hold) && !m_watch->find(key.database, key.key))
             update.locks.push_back(key.hold);
     }
 

@@ -6,6 +6,7 @@
 #include "base/lookup.h"
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
+#include "locks/status/possiblelock.h"
 #include "locks/status/serveridentity.h"
 #include "locks/status/stalledjob.h"
 
@@ -92,15 +93,6 @@ struct DatabaseKeys {
     friend bool operator==(const DatabaseKeys&, const DatabaseKeys&) = default;
 };
 
-/// A key with mixed evidence, which no rule judges.
-struct PossibleLock {
-    QByteArray key;
-    qint32 database = 0;
-    SteadyTime unchangedSince {}; ///< neither its value nor its deadline is known to have changed since then
-    SteadyTime deadline = SteadyTime::max();
-    SharedLock hold {}; ///< of a string, so that its age can be stored; else null
-};
-
 /// The error replies that a server has sent to all its clients, from one INFO reply.
 struct ErrorCounts {
     qint64 uptimeSeconds = -1; ///< identifies the sample; -1: there is none
@@ -166,7 +158,7 @@ struct WatchStatus : ServerStatus {
     quint64 locks = 0;
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
     quint64 nonLocks = 0; ///< keys that match an explicit pattern, and are neither locks nor possible locks
-    QList<PossibleLock> possibleSample; ///< a few of each group
+    QList<PossibleLock> possibleSample; ///< the likeliest first; of a crowd, by default only a few
     QList<StalledJob> stalledJobs; ///< a few of each job queue, as of its latest reading
     JobQueueCount unreadQueues; ///< that a scan has found, and that await their first reading or could not be read
     JobQueueCount partlyReadQueues; ///< in which a limit kept some recent records from being read

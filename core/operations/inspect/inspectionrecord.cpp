@@ -45,7 +45,6 @@ LockRecord recordOf(const LockInspection& seen)
     record.family = seen.family;
     record.confidence = seen.confidence;
     record.ownVerdict = ownVerdictOf(seen);
-    record.extras.set(&LockExtras::doubt, seen.restsOnlyOnScript ? onlyScriptDoubt : nullptr);
     record.extras.set(&LockExtras::isMarked, seen.isMarked);
     record.database = seen.database;
     record.firstSeen = record.verifiedAt = seen.at;

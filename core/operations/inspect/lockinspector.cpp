@@ -274,7 +274,6 @@ void Inspection::recognise()
         match = marked.value_or(match);
     } else if (const std::optional<FamilyMatch> byScript = m_registry.recogniseByScript(m_sample, m_served);
                byScript && m_sample.ttlMs < 0) {
-        m_seen.restsOnlyOnScript = true;
         match = *byScript;
     }
     if (match.id == FamilyId::None) {

@@ -307,7 +307,6 @@ struct LockInspection {
     QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
     OwnerFieldsByToken ownerFields {}; ///< LockFamily::ownerFields()
     bool isMarked = false; ///< the operator has marked the key as a lock
-    bool restsOnlyOnScript = false; ///< `doubt` is onlyScriptDoubt
     bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
     bool keepsIdleTime = false; ///< Lockscope's reads do not reset `idleSeconds` on this server
     QHash<QByteArray, qint64> holderLeasesMs {}; ///< by token: the TTL of LockFamily::holderLeaseKey(); 0: expired

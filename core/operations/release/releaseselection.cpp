@@ -109,7 +109,7 @@ ReleaseSelection ReleaseSelection::ofListing(
     const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
     QByteArrayList unmeasured;
     for (const LockRecord& lock : locks) {
-        // Only the pattern suggests a lock, and the value looks like data, so no option selects the key.
+        // Only the pattern or only the value suggests a lock, so no option selects the key.
         if (verdictOf(lock) == Verdict::None && isPossible(lock)) {
             if (selection.matches(lock))
                 selection.m_onlyByName.append(lock.key);

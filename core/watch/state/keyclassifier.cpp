@@ -3,6 +3,7 @@
 
 #include "families/heuristics/plainfamily.h"
 #include "families/model/bytetests.h"
+#include "families/model/valuekind.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/verdict.h"
 #include "watch/holds/holdhistory.h"
@@ -29,11 +30,17 @@ constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
 constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key is renewed regularly, but its name and value are not typical of a lock");
 
+constexpr const char* onlyItsValue
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "only the value suggests a lock, and the value may be an ID or a secret");
+
 constexpr const char* usedAsLock
     = QT_TRANSLATE_NOOP("lockscope::Rules", "clients were seen to acquire and release the key");
 
 constexpr float confidenceByBehaviour = 0.6F;
 constexpr float confidenceByRenewalOnly = 0.3F;
+
+/// Where reads affect eviction, a scan skips longer values unless their TTL is short.
+constexpr qsizetype longestLoneToken = 128;
 
 constexpr size_t mostRegistries = 100'000; ///< more than any program has
 
@@ -95,6 +102,7 @@ KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch, m_options.namedKey)
     , m_holds(m_options.holds ? m_options.holds : std::make_shared<HoldHistory>())
 {
+    m_possibleSample.keepCrowds(m_options.samplesAllPossible);
 }
 
 KeyClassifier::~KeyClassifier() = default;
@@ -129,11 +137,31 @@ bool KeyClassifier::isMarkedAsData(QByteArrayView key) const
 void KeyClassifier::countPossible(const QByteArray& key, Verdict verdict)
 {
     m_nonLocks.forget(key);
-    if (verdict == Verdict::Possible)
-        return m_possible.note(key);
-    if (m_possible.contains(key))
-        m_possibleSample.forget(key);
+    if (verdict != Verdict::Possible)
+        return forgetPossible(key);
+
+    m_possibleSample.confirm(key);
+    if (m_possibleSample.isOnlyByValue(key))
+        m_possible.forget(key);
+    else
+        m_possible.note(key);
+}
+
+void KeyClassifier::confirmPossible(QByteArrayView key)
+{
+    m_possible.confirm(key);
+    m_possibleSample.confirm(key);
+}
+
+void KeyClassifier::forgetPossible(QByteArrayView key)
+{
     m_possible.forget(key);
+    m_possibleSample.forget(key);
+}
+
+quint64 KeyClassifier::possibleCount() const
+{
+    return m_possible.count() + (m_isCompanyKnown ? m_possibleSample.onlyByValueCount() : 0);
 }
 
 void KeyClassifier::countNonLock(const QByteArray& key)
@@ -146,7 +174,8 @@ void KeyClassifier::countNonLock(const QByteArray& key)
 QList<PossibleLock> KeyClassifier::possibleSample() const
 {
     QList<PossibleLock> sample = m_possibleSample.list();
-    sample.removeIf([this](const PossibleLock& lock) { return !m_possible.contains(lock.key); });
+    if (!m_isCompanyKnown)
+        sample.removeIf([](const PossibleLock& lock) { return lock.isOnlyByValue; });
     return sample;
 }
 
@@ -154,13 +183,14 @@ std::vector<QByteArray> KeyClassifier::takePostponed()
 {
     m_isCompanyKnown = true;
     std::vector<QByteArray> keys = m_similar.takePostponed();
-    std::ranges::copy_if(m_fewByScript.takeOutnumbered(), std::back_inserter(keys), m_isKnown);
+    std::ranges::copy_if(m_possibleSample.takeOutnumbered(), std::back_inserter(keys), m_isKnown);
     return keys;
 }
 
 void KeyClassifier::beginScan()
 {
     m_possible.beginPass();
+    m_possibleSample.beginScan();
     m_nonLocks.beginPass();
     m_tokenWalk = {};
     m_registrySearch.reset();
@@ -173,17 +203,13 @@ void KeyClassifier::endScan(LockStore& store, const SlotTest& isOwn)
     m_registrySearch.reset();
     m_possible.endPass();
     m_nonLocks.endPass();
-    m_possibleSample.retain([this](const QByteArray& key) { return m_possible.contains(key); });
+    m_possibleSample.endScan();
 }
 
 bool KeyClassifier::observeRenewal(const KeyReading& reading, const LockRecord* known)
 {
     const KeySample& sample = reading.sample;
     m_isNewlyEvident = false;
-    // Some clients set the TTL with a second command, and other rules apply from then on.
-    if (known && restsOnlyOnScript(*known) && !known->hasDeadline() && sample.ttlMs >= 0)
-        return true;
-
     if (!m_options.observesRenewals || sample.ttlMs < 0 || !isTokenKnown(reading) || (known && !isPossible(*known))
         || !mayBeRenewedLock(sample))
         return false;
@@ -294,8 +320,8 @@ std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(LockStore& store
     return std::exchange(m_keysWithSharedTokens, {});
 }
 
-/// Recognizes a key by FamilyRegistry::recogniseByScript(), unless too many similar keys exist. Returns whether it did.
-bool KeyClassifier::weighScript(LockLook& look)
+/// Recognizes a key by FamilyRegistry::recogniseByScript(). Returns whether it did.
+bool KeyClassifier::weighScript(LockLook& look, bool isRecognised) const
 {
     // The operator's pattern has already made a lock of such a key.
     if (m_options.explicitMatch || !isTokenKnown(look.reading))
@@ -306,16 +332,58 @@ bool KeyClassifier::weighScript(LockLook& look)
     if (!match || !m_examiner.wants(match->id))
         return false;
 
-    // Postponed keys are neither in the store nor counted yet.
-    const auto exists
-        = [this](const QByteArray& key) { return !m_isCompanyKnown || m_isKnown(key) || m_possible.contains(key); };
-    if (!m_fewByScript.admit(sample.key, exists))
+    // The script names the library of a possible lock. Only a lone key needs no other sign.
+    if (!isRecognised && !m_possibleSample.hasRoomFor(sample.key))
         return false;
 
     look.match = *match;
     look.lock = registry().read(match->id, sample);
     look.deadline = leaseEndOf(look.reading, { sample.ttlMs, sample.ttlMs });
     return true;
+}
+
+/// Makes a possible lock of a key that has a token and few similar keys, whatever its name. Returns whether it did.
+bool KeyClassifier::weighLoneValue(LockLook& look) const
+{
+    const KeySample& sample = look.reading.sample;
+    const bool isUnclaimed = look.match.id == FamilyId::None && wantsAllFamilies();
+    const bool isShortString
+        = sample.type == KeyType::String && look.reading.hasValue && sample.value.size() <= longestLoneToken;
+    if (!isUnclaimed || !isShortString || !valueSenseOf(sample.value).isUnique())
+        return false;
+    if (!m_possibleSample.hasRoomFor(sample.key) || registry().isAuxiliary(sample.key, sample.type))
+        return false;
+
+    // Without a verdict of its own, the key is released only by its name.
+    const FamilyId plain = registry().byName("plain");
+    look.match = { plain, { lostTtlConfidence, "", onlyItsValue }, Verdict::None };
+    look.match.isOnlyByValue = true;
+    look.lock = registry().read(plain, sample);
+    look.deadline = leaseEndOf(look.reading, { sample.ttlMs, sample.ttlMs });
+    return true;
+}
+
+/// The last rule of classify(), with the same result.
+bool KeyClassifier::admitByValue(LockLook& look)
+{
+    const QByteArray& key = look.reading.sample.key;
+    const bool isLone = weighLoneValue(look);
+    if (isLone)
+        m_possibleSample.note(m_database, look);
+
+    // This key may be the one that completes a crowd.
+    if (!isLone || !m_possibleSample.isOnlyByValue(key)) {
+        countPossible(key, Verdict::None);
+        countNonLock(key);
+        return false;
+    }
+
+    countPossible(key, Verdict::Possible);
+    if (m_options.possible && waitsForScan(look)) {
+        m_similar.postpone(key);
+        return false;
+    }
+    return m_options.possible;
 }
 
 /// A key that has just changed does not wait for the scan, even if the scan asked for the same read.
@@ -415,8 +483,16 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     const std::optional<KeyMark> mark = markOf(look.reading.sample);
     const bool isMarkedLock = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock();
 
-    bool isLock = (isMarkedLock && m_examiner.examineMembers(look))
-        || (mark != KeyMark::None && m_examiner.examine(look, known));
+    if (mark == KeyMark::None) {
+        countPossible(key, Verdict::None);
+        countNonLock(key);
+        return false;
+    }
+
+    // A row that rests only on its value is no evidence for the other rules.
+    const bool isEvidence = known && known->extras->doubt != onlyItsValue;
+    bool isLock
+        = (isMarkedLock && m_examiner.examineMembers(look)) || m_examiner.examine(look, isEvidence ? known : nullptr);
     const Recognition& found = look.match.recognition;
     if (mark == KeyMark::Lock && (!isLock || verdictAt(found.confidence) != Verdict::Lock || *found.doubt)) {
         m_examiner.examineMarked(look);
@@ -424,32 +500,30 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     }
 
     // The script makes only a possible lock of a key with a TTL, and any other match says at least as much.
-    const bool isSettled = mark == KeyMark::None || (isLock && look.reading.sample.ttlMs >= 0);
-    const bool isByScript = !isSettled && weighScript(look);
-    isLock = isLock || isByScript;
-    // A blocking value is not enough, because clients also poll ordinary data.
-    if (isByScript && mark && m_options.marks.markOf(m_database, key, look.reading.sample.value))
+    const bool isSettled = isLock && look.reading.sample.ttlMs >= 0;
+    const bool isByScript = !isSettled && weighScript(look, isLock);
+    if (isByScript && mark)
         look.match = { look.match.id, { confidenceByBehaviour, found.rule }, Verdict::Lock };
 
-    if (isByScript ? !mark && waitsForScan(look) : isLock && askCompany(look)) {
+    const bool needsCompany = isByScript ? !isLock && waitsForScan(look) : isLock && askCompany(look);
+    if (needsCompany) {
+        if (isByScript)
+            m_possibleSample.note(m_database, look);
         m_similar.postpone(key);
         return false;
     }
-    if (mark == KeyMark::None || !weighBehaviour(look, weighUse(look, isLock))) {
-        countPossible(key, Verdict::None);
-        countNonLock(key);
-        return false;
-    }
+    if (!weighBehaviour(look, weighUse(look, isLock || isByScript)))
+        return admitByValue(look);
 
     look.match.isMarked = isMarkedLock;
     nameRegistry(look);
     Recognition& recognition = look.match.recognition;
     const Verdict verdict = verdictAt(recognition.confidence);
-    countPossible(key, verdict);
-    if (verdict == Verdict::Possible)
+    if (verdict == Verdict::Possible) {
+        recognition.doubt = *recognition.doubt ? recognition.doubt : littleSpeaks;
         m_possibleSample.note(m_database, look);
-    if (verdict == Verdict::Possible && !*recognition.doubt)
-        recognition.doubt = littleSpeaks;
+    }
+    countPossible(key, verdict);
     return verdict == Verdict::Lock || m_options.possible;
 }
 

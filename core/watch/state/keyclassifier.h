@@ -6,7 +6,6 @@
 #include "watch/scanning/keycounter.h"
 #include "watch/scanning/possiblesample.h"
 #include "watch/state/behaviourevidence.h"
-#include "watch/state/fewkeys.h"
 #include "watch/state/lockstore.h"
 #include "watch/state/releasecycles.h"
 #include "watch/state/similarkeys.h"
@@ -32,6 +31,7 @@ public:
         const FamilyRegistry* registry = &FamilyRegistry::instance(); ///< outlives the classifier
         QByteArray namedKey {}; ///< see WatchOptions
         std::shared_ptr<HoldHistory> holds {}; ///< keeps the keys that were used as locks; null: the classifier's own
+        bool samplesAllPossible = false; ///< see WatchOptions
     };
     using KnownTest = std::function<bool(const QByteArray& key)>;
     using SlotTest = std::function<bool(const LockStore::Slot&)>;
@@ -45,8 +45,8 @@ public:
     void setRegistry(const FamilyRegistry& registry);
     void setServed(const FamilySet& families);
     void setMarks(const KeyMarks& marks) { m_options.marks = marks; }
-    /// True if that changes the setting.
-    bool showPossible(bool show) { return std::exchange(m_options.possible, show) != show; }
+    /// Sets Options::samplesAllPossible. Returns true if the keys have to be classified again for that.
+    bool sampleAllPossible(bool all) { return m_possibleSample.keepCrowds(all); }
 
     [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
     [[nodiscard]] const LockExaminer& examiner() const { return m_examiner; }
@@ -55,7 +55,7 @@ public:
     [[nodiscard]] bool isMarked(QByteArrayView key) const;
     [[nodiscard]] bool isMarkedAsData(QByteArrayView key) const;
 
-    /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals or its TTL
+    /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals
     /// have just become evidence, so that a known key has to be classified again.
     bool observeRenewal(const KeyReading& reading, const LockRecord* known);
     /// Call for every notification or invalidation.
@@ -69,9 +69,14 @@ public:
     /// Whether the latest reading revealed a lock that already existed.
     [[nodiscard]] bool isNewlyEvident() const { return m_isNewlyEvident; }
 
-    [[nodiscard]] KeyCounter& possible() { return m_possible; }
+    /// Without the keys that only their values suggest, which are no reason to read or scan more often.
     [[nodiscard]] const KeyCounter& possible() const { return m_possible; }
+    /// Of all possible locks.
+    [[nodiscard]] quint64 possibleCount() const;
     void countPossible(const QByteArray& key, Verdict verdict);
+    /// The scan has seen a key that need not be read again.
+    void confirmPossible(QByteArrayView key);
+    void forgetPossible(QByteArrayView key);
     [[nodiscard]] QList<PossibleLock> possibleSample() const;
     /// The keys that match an explicit pattern, and are neither locks nor possible locks.
     [[nodiscard]] KeyCounter& nonLocks() { return m_nonLocks; }
@@ -97,7 +102,9 @@ private:
     class RegistrySearch;
 
     [[nodiscard]] std::optional<KeyMark> markOf(const KeySample& sample) const;
-    [[nodiscard]] bool weighScript(LockLook& look);
+    [[nodiscard]] bool weighScript(LockLook& look, bool isRecognised) const;
+    [[nodiscard]] bool weighLoneValue(LockLook& look) const;
+    [[nodiscard]] bool admitByValue(LockLook& look);
     [[nodiscard]] bool waitsForScan(const LockLook& look) const;
     [[nodiscard]] bool askCompany(LockLook& look);
     [[nodiscard]] bool weighUse(LockLook& look, bool isRecognised);
@@ -111,7 +118,6 @@ private:
     FamilySet m_served;
     qint32 m_database = 0;
     SimilarKeys m_similar;
-    FewKeys m_fewByScript;
     BehaviourEvidence m_behaviour;
     ReleaseCycles m_cycles;
     StoreWalk m_tokenWalk;

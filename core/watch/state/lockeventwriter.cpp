@@ -50,6 +50,7 @@ LockEvent lockEventOf(const LockRecord& record, LockEventKind kind, LockEventSou
     event.key = record.key;
     event.token = record.token;
     event.hasToken = record.hasToken;
+    event.isOfPossibleLock = isPossible(record);
     event.ttlMs = record.hasDeadline() ? record.remaining(clock.now()).count() : -1;
     return event;
 }

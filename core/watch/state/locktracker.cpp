@@ -131,8 +131,9 @@ void takeMatch(LockRecord& record, const FamilyMatch& match)
 LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books)
     : m_clock(clock)
     , m_options(std::move(options))
-    , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
-                       m_options.marks, m_options.registry, m_options.namedKey, m_options.holds },
+    , m_classifier(
+          { m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines, m_options.marks,
+              m_options.registry, m_options.namedKey, m_options.holds, m_options.samplesAllPossible },
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
@@ -232,10 +233,12 @@ void LockTracker::setRegistry(const FamilyRegistry& registry)
     examineAllAnew();
 }
 
-void LockTracker::showPossible(bool show)
+bool LockTracker::sampleAllPossible(bool all)
 {
-    if (m_classifier.showPossible(show))
+    const bool lacksKeys = m_classifier.sampleAllPossible(all);
+    if (lacksKeys)
         examineAllAnew();
+    return lacksKeys;
 }
 
 void LockTracker::useMarks(const KeyMarks& marks, const QByteArray& key)
@@ -267,7 +270,7 @@ void LockTracker::examineAllAnew()
 
 void LockTracker::confirmCounted(QByteArrayView key)
 {
-    m_classifier.possible().confirm(key);
+    m_classifier.confirmPossible(key);
     m_classifier.nonLocks().confirm(key);
     m_unreadable.keys().confirm(key);
 }
@@ -833,7 +836,7 @@ void LockTracker::remove(
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)
 {
     LockStore::Slot* slot = find(key);
-    m_classifier.possible().forget(key);
+    m_classifier.forgetPossible(key);
     m_classifier.nonLocks().forget(key);
     m_unreadable.keys().forget(key);
     if (!slot)

@@ -29,6 +29,7 @@ public:
         bool keysMove = false; ///< cluster: a `del` may be a key on its way to another node, so it is asked for
         std::shared_ptr<HoldHistory> holds {}; ///< null: the tracker learns on its own
         QByteArray namedKey {}; ///< see WatchOptions
+        bool samplesAllPossible = false; ///< likewise
     };
     /// What removeByEvent() did.
     enum class Removal : quint8 {
@@ -86,11 +87,12 @@ public:
     /// one is told of silently, since on the server nothing has changed.
     void setRegistry(const FamilyRegistry& registry);
 
-    /// Keeps what may be a lock, or only counts it, from now on; what is known is examined anew.
-    void showPossible(bool show);
+    /// Sets Options::samplesAllPossible. Returns true if the keys have to be scanned again for that.
+    bool sampleAllPossible(bool all);
     /// What is known of single keys has changed for this one: it has to be read.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     [[nodiscard]] const KeyCounter& possible() const { return m_classifier.possible(); }
+    [[nodiscard]] quint64 possibleCount() const { return m_classifier.possibleCount(); }
     [[nodiscard]] const KeyCounter& nonLocks() const { return m_classifier.nonLocks(); }
     [[nodiscard]] QList<PossibleLock> possibleSample() const { return m_classifier.possibleSample(); }
     [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable.keys(); }

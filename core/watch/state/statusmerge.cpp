@@ -107,11 +107,23 @@ void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
     }
 }
 
+/// Both lists are in the order of isLikelierLock().
+void mergePossibleLocks(QList<PossibleLock>& total, const QList<PossibleLock>& part)
+{
+    if (total.isEmpty()) {
+        total = part;
+        return;
+    }
+    const qsizetype before = total.size();
+    total += part;
+    std::inplace_merge(total.begin(), total.begin() + before, total.end(), isLikelierLock);
+}
+
 void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
     total.nonLocks += part.nonLocks;
-    total.possibleSample += part.possibleSample;
+    mergePossibleLocks(total.possibleSample, part.possibleSample);
     total.stalledJobs += part.stalledJobs;
     total.unreadQueues.add(part.unreadQueues);
     total.partlyReadQueues.add(part.partlyReadQueues);

@@ -271,7 +271,6 @@ TraceFinding overlapOn(const QByteArray& key)
 class TestAlertJudge : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void anUnprovenKeyRaisesOnlyCustomAlerts();
     void aDeadLeadersAlertWaitsForASuccessor();
     void healthyLocksAreSilent();
     void pollingFiresUnlessItIsNormal();
@@ -1655,30 +1654,6 @@ void TestAlertJudge::restartDoesNotTurnAnUpperBoundIntoALowerBound()
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.take().isEmpty());
     QCOMPARE(reported().heldBound, HeldBound::AtMost);
-}
-
-void TestAlertJudge::anUnprovenKeyRaisesOnlyCustomAlerts()
-{
-    const QList<AlertRule> custom
-        = parseAlertFile("[rule old]\ncondition = no-ttl\n[rule dropped]\ncondition = lost\n").rules.last(2);
-    for (const bool isUnproven : { true, false }) {
-        for (const bool isCustom : { true, false }) {
-            ToldWatch watch(isCustom ? custom : shippedAlertRules());
-            LockRecord key = watch.withoutTtl("checkout", 9h);
-            key.extras.set(&LockExtras::doubt, isUnproven ? onlyScriptDoubt : nullptr);
-            watch.change(key);
-            const QList<Notice> held = watch.wait(10min);
-            QCOMPARE(held.isEmpty(), isUnproven && !isCustom);
-            QCOMPARE(held.value(0).mend.isEmpty(), isUnproven);
-
-            watch.tell(LockEventKind::Forgotten, key, true, LossCause::Flush);
-            watch.remove(key);
-            const bool hasLossAlert = std::ranges::any_of(
-                watch.wait(10s), [](const Notice& notice) { return notice.state == NoticeState::Firing; });
-            QCOMPARE(hasLossAlert, isCustom || !isUnproven);
-            QCOMPARE(watch.report().hasWarnings(), !isUnproven);
-        }
-    }
 }
 
 void TestAlertJudge::aDeadLeadersAlertWaitsForASuccessor()

@@ -169,10 +169,12 @@ void AdviceTest::aKnownLockIsNoPermanentClaim()
     const QString mixed = advice({ hold("name:7", "plain", true, false), hold("name:8", "plain", true, true) });
     QVERIFY2(mixed.contains(u"force-release name:8 --") && mixed.contains(u"permanent claims"), qPrintable(mixed));
 
-    LockRecord unproven = hold("name:7", "redis-py", false, false);
-    unproven.extras.set(&LockExtras::doubt, onlyScriptDoubt);
-    QVERIFY(!advisesRelease(advice({ unproven })));
-    QVERIFY(releaseAdvice({ { &unproven, {} } }).contains(u"check that this key is a lock"));
+    // Only a cached script can have named the library of this token.
+    LockRecord guessed = hold("name:7", "redis-py", false, false);
+    guessed.token = "f47ac10b58cc4372a5670e02b2c3d479";
+    QVERIFY(!advisesRelease(advice({ guessed })));
+    guessed.confidence = leastLockConfidence / 2;
+    QVERIFY(releaseAdvice({ { &guessed, {} } }).contains(u"check that this key is a lock"));
 }
 
 void AdviceTest::noAdviceDoesHarm_data()

@@ -106,9 +106,6 @@ void LockMeterTest::alertMetricsRespectRoles()
     LockRecord leader = lock(1, "redbeat");
     leader.deadline = m_clock.now() + 1500s;
     delta.changed = { leader, lock(2, "sidekiq-unique-jobs", LockState::NoTtl), lock(3, "plain", LockState::NoTtl) };
-    LockRecord unproven = lock(4, "redis-py", LockState::NoTtl);
-    unproven.extras.set(&LockExtras::doubt, onlyScriptDoubt);
-    delta.changed.emplace_back(unproven);
     for (const char* family : { "shedlock", "plain" }) {
         LockEvent& event = delta.events.emplace_back();
         event.kind = LockEventKind::Expired;
@@ -122,7 +119,6 @@ void LockMeterTest::alertMetricsRespectRoles()
         { R"(oldest_hold_seconds{family="redbeat"} 90)", R"(oldest_unexpected_hold_seconds{family="redbeat"} 0)",
             R"(oldest_unexpected_hold_seconds{family="plain"} 90)",
             R"(unexpected_no_ttl_locks{family="sidekiq-unique-jobs"} 0)",
-            R"(unexpected_no_ttl_locks{family="redis-py"} 0)", R"(oldest_unexpected_hold_seconds{family="redis-py"} 0)",
             R"(unexpected_no_ttl_locks{family="plain"} 1)", R"(expiries_total{family="shedlock"} 1)",
             R"(unexpected_expiries_total{family="shedlock"} 0)", R"(unexpected_expiries_total{family="plain"} 1)" })
         QVERIFY2(text.contains(QByteArray("\nlockscope_" + QByteArray(sample) + '\n')), sample);

@@ -127,7 +127,7 @@ LockDelta ModelWatch::takeDelta()
     delta.status.nodes.first().identity.runId = "model";
     delta.status.troubles = m_server.troubles();
     delta.status.locks = m_tracker.store().size();
-    delta.status.possible = m_tracker.possible().count();
+    delta.status.possible = m_tracker.possibleCount();
     delta.status.possibleSample = m_tracker.possibleSample();
     return delta;
 }

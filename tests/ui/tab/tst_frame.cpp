@@ -229,7 +229,6 @@ void FrameTest::theToolbarIsOneRow()
     const auto spoken = speak(language);
     WindowFixture ui;
     ui.shell.resize(1280, 720);
-    ui.fake->changeStatus([](WatchStatus& status) { status.possible = 31; });
     putAbandonedLock(*ui.fake, "billing:lock");
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "billing:lock") && ui.select("billing:lock"), framePatience);
 

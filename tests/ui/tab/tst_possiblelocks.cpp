@@ -1,42 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/widgets/elidedlabel.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
-#include "locktable/filterbar.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/possiblesection.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/testfiles.h"
 #include "support/testsupport.h"
 #include "ui/windowfixture.h"
 
+#include <QAction>
 #include <QDir>
-#include <QMenu>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QToolButton>
 
 namespace lockscope {
 
-/// What may be a lock, from the count beside the filter to a row, and to a key that is marked, on a real server.
+/// What may be a lock, from the folded section to a key that is marked, on a real server.
 class PossibleLocksTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aSwitchShowsThemAndAMarkKeepsOne();
+    void aFoldedSectionShowsThemAndAMarkListsOne();
     void marksThatCannotBeReadAreSaid();
 
 private:
     static constexpr int patience = 20000;
 };
-
-static QAction* markOf(DeploymentTab& window, const QString& text)
-{
-    const auto menus = window.findChildren<QMenu*>();
-    for (const QMenu* menu : menus) {
-        for (QAction* action : menu->actions()) {
-            if (action->text() == text)
-                return action;
-        }
-    }
-    return nullptr;
-}
 
 void PossibleLocksTest::marksThatCannotBeReadAreSaid()
 {
@@ -52,7 +43,7 @@ void PossibleLocksTest::marksThatCannotBeReadAreSaid()
     }));
 }
 
-void PossibleLocksTest::aSwitchShowsThemAndAMarkKeepsOne()
+void PossibleLocksTest::aFoldedSectionShowsThemAndAMarkListsOne()
 {
     const QTemporaryDir folder;
     qputenv("XDG_CONFIG_HOME", folder.path().toLocal8Bit());
@@ -61,6 +52,9 @@ void PossibleLocksTest::aSwitchShowsThemAndAMarkKeepsOne()
     BlockingClient client((*server)->socketPath());
     client.run({ "SET", "lock:a", "worker-3", "EX", "600" });
     client.run({ "SET", "lock:settings", "{\"theme\":\"dark\"}", "EX", "600" });
+    client.run({ "SET", "nightly-report", "f47ac10b58cc4372a5670e02b2c3d479" });
+    for (char letter = 'a'; letter <= 'z'; ++letter)
+        client.run({ "SET", QByteArray("tenant:vel") + letter, "704fc7ea590442b7be08dada4836eb85" });
     Settings settings = Settings::inMemory();
     const auto factory = [&](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
         DeploymentOptions options;
@@ -75,35 +69,25 @@ void PossibleLocksTest::aSwitchShowsThemAndAMarkKeepsOne()
     LockTableModel* model = window.model();
     QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete && model->totalCount() == 1, patience);
 
-    const auto buttons = window.filterBar()->findChildren<QToolButton*>();
-    const auto shows
-        = std::find_if(buttons.begin(), buttons.end(), [](const QToolButton* button) { return button->isCheckable(); });
-    QVERIFY(shows != buttons.end());
-    QTRY_VERIFY_WITH_TIMEOUT((*shows)->isVisible(), patience);
-    QVERIFY((*shows)->text().startsWith(QLatin1Char('1')));
-    QTest::mouseClick(*shows, Qt::LeftButton);
+    auto* section = window.findChild<PossibleSection*>();
+    auto* fold = section->findChild<QToolButton*>();
+    auto* rows = section->findChild<QTableView*>();
+    QTRY_VERIFY_WITH_TIMEOUT(section->isVisible() && fold->text().startsWith(u"28 "), patience);
+    const QString summary = section->findChild<ElidedLabel*>()->text();
+    QVERIFY2(summary.startsWith(u"nightly-report (no TTL") && !summary.contains(u"f47ac10b"), qPrintable(summary));
+    QVERIFY(!rows->isVisible());
+
+    QTest::mouseClick(fold, Qt::LeftButton);
+    QTRY_COMPARE_WITH_TIMEOUT(rows->model()->rowCount(), 28, patience);
+    QCOMPARE(model->totalCount(), 1);
+
+    rows->setCurrentIndex(rows->model()->index(0, 0));
+    QTest::keyClick(rows, Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(window.details()->lock() && window.details()->lock()->key == "nightly-report", patience);
+
+    rows->actions().at(1)->trigger(); // Mark as a lock
     QTRY_COMPARE_WITH_TIMEOUT(model->totalCount(), 2, patience);
-
-    const auto rowOf = [&](const QByteArray& key) -> const LockRecord* {
-        for (int row = 0; row < model->rowCount(); ++row) {
-            if (model->recordAt(row) && model->recordAt(row)->key == key)
-                return model->recordAt(row);
-        }
-        return nullptr;
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:settings"), patience);
-    QVERIFY(isPossible(*rowOf("lock:settings")));
-    QVERIFY(!isPossible(*rowOf("lock:a")));
-    QVERIFY(!doubtText(*rowOf("lock:settings")).isEmpty());
-
-    window.view()->selectLock(rowOf("lock:settings")->id);
-    QAction* asLock = markOf(window, QStringLiteral("A &lock"));
-    QVERIFY(asLock);
-    asLock->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:settings") && !isPossible(*rowOf("lock:settings")), patience);
-    QTest::mouseClick(*shows, Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(window.status().possible, 0ULL, patience);
-    QVERIFY(rowOf("lock:settings"));
+    QTRY_COMPARE_WITH_TIMEOUT(window.status().possible, 27ULL, patience);
 }
 
 } // namespace lockscope

@@ -6,6 +6,7 @@
 #include "support/tracefixture.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QUuid>
 
 using namespace lockscope;
@@ -38,6 +39,12 @@ struct RedisPyServer {
         cli.ask({ "EVAL",
             "return redis.call('RESTORE', KEYS[1], 0, redis.call('DUMP', KEYS[1]), 'REPLACE', 'IDLETIME', 32400)", "1",
             key });
+    }
+    /// IDs under names that differ in a word.
+    void addTenants()
+    {
+        for (int i = 0; i < 60; ++i)
+            abandon(QByteArray("tenant:vel") + char('a' + i / 26) + char('a' + i % 26));
     }
     /// `KEY=FAMILY` for each row, sorted.
     QString listed(const QString& options = {})
@@ -73,14 +80,14 @@ class CliRandomTokensTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void librariesBuiltOnRedisPyKeepTheirNames();
-    void anOrdinaryNameNeedsTheReleaseScript();
-    void sixteenSimilarKeysAreData();
-    void aKeyWithATtlIsOnlyPossible();
-    void theListedKeyIsOnlyALead();
+    void aCachedScriptListsNoKey();
+    void theLikeliestKeysAreNamed();
+    void aCrowdIsOneLead();
+    void aLoneSecretIsNeitherPrintedNorReleased();
+    void aPossibleLockIsOnlyALead();
     void aReleaseNeedsPossible();
     void aTraceProvesTheLock_data();
     void aTraceProvesTheLock();
-    void aWatchFindsALaterScript();
     void aKnownLockIsNoPermanentClaim();
     void theUuidOfHueyIsNotShared();
 };
@@ -108,7 +115,7 @@ void CliRandomTokensTest::librariesBuiltOnRedisPyKeepTheirNames()
     QCOMPARE(server.listed(), u"l:task=sentry rq:scheduler-lock:a=redis-py"_s);
 }
 
-void CliRandomTokensTest::anOrdinaryNameNeedsTheReleaseScript()
+void CliRandomTokensTest::aCachedScriptListsNoKey()
 {
     RedisPyServer server;
     for (const char* key : { "nightly-report", "lock:orders", "session:7", "cache:catalog:version", "api_key:7" })
@@ -117,42 +124,77 @@ void CliRandomTokensTest::anOrdinaryNameNeedsTheReleaseScript()
     QCOMPARE(server.listed(), u"lock:orders=plain"_s);
 
     server.cacheScript();
-    QCOMPARE(server.listed(), u"lock:orders=redis-py nightly-report=redis-py"_s);
-    QCOMPARE(server.listed(u" --family redis-py"_s), u"lock:orders=redis-py nightly-report=redis-py"_s);
-
-    QCOMPARE(server.run(u"families --mark nightly-report none"_s).status, 0);
     QCOMPARE(server.listed(), u"lock:orders=redis-py"_s);
+    QCOMPARE(server.listed(u" --possible --family redis-py"_s), u"lock:orders=redis-py nightly-report=redis-py"_s);
+
+    QCOMPARE(server.run(u"families --mark nightly-report lock"_s).status, 0);
+    QCOMPARE(server.listed(), u"lock:orders=redis-py nightly-report=redis-py"_s);
 }
 
-void CliRandomTokensTest::sixteenSimilarKeysAreData()
+void CliRandomTokensTest::theLikeliestKeysAreNamed()
 {
     RedisPyServer server;
     server.cacheScript();
-    for (int i = 0; i < 15; ++i)
-        server.cli.ask({ "SET", "shop:" + QByteArray::number(i), randomUuidHex() });
-    QCOMPARE(server.listed().count(u"=redis-py"), 15);
+    server.addTenants();
+    const QByteArray token = randomUuidHex();
+    server.abandon("nightly-report", token);
+    for (int i = 0; i < 8; ++i)
+        server.cli.ask({ "SET", "session:" + QByteArray::number(i), randomUuidHex() });
 
-    server.cli.ask({ "SET", "shop:15", randomUuidHex() });
-    QCOMPARE(server.listed(), QString());
+    const CliResult plain = server.run(u"list"_s);
+    QCOMPARE(plain.err.count("possible lock: "), 5);
+    const QByteArray first = plain.err.mid(plain.err.indexOf("possible lock: ")).split('\n').first();
+    QVERIFY2(first.contains("nightly-report (no TTL, idle") && first.contains("9 h"), plain.err.constData());
+    QVERIFY(!plain.out.contains("nightly-report") && !plain.err.contains(token));
 
-    // The crowd says nothing about a key that is a lock without the script.
-    server.cli.ask({ "SET", "shop:16", randomUuidHex(), "EX", "60" });
-    QCOMPARE(server.listed(), u"shop:16=plain"_s);
+    const QByteArray filtered = server.run(u"list --filter tenant:velbc"_s).err;
+    QVERIFY2(filtered.count("possible lock: ") == 1 && filtered.contains("lock: tenant:velbc"), filtered.constData());
+    for (const QString& options : { u"--columns key"_s, u"--quiet"_s, u"--json"_s }) {
+        const CliResult result = server.run(u"list "_s + options);
+        QVERIFY2(!QByteArray(result.out + result.err).contains("nightly-report"), qPrintable(options));
+    }
 }
 
-void CliRandomTokensTest::aKeyWithATtlIsOnlyPossible()
+void CliRandomTokensTest::aCrowdIsOneLead()
 {
     RedisPyServer server;
     server.cacheScript();
-    server.cli.ask({ "SET", "checkout", randomUuidHex(), "EX", "86400" });
-    server.cli.ask({ "SET", "session:7", randomUuidHex(), "EX", "86400" });
+    server.addTenants();
+    server.abandon("nightly-report");
+    server.abandon("session:7");
 
-    QCOMPARE(server.listed(), QString());
-    QCOMPARE(server.listed(u" --possible"_s).section(u'=', 0, 0), u"checkout"_s);
-    QCOMPARE(server.run(u"list --json"_s).json()[u"possible"].toInt(), 1);
+    for (int run = 0; run < 3; ++run) {
+        const QByteArray report = server.run(u"diagnose --no-trace --duration 1s --json"_s).out;
+        QStringList leads;
+        for (const QJsonArray groups = QJsonDocument::fromJson(report)[u"groups"].toArray();
+             const QJsonValue& group : groups) {
+            if (group[u"result"] == u"unverified"_s)
+                leads += group[u"pattern"].toString().section(u':', 0, 0);
+        }
+        QVERIFY2(leads == QStringList({ u"nightly-report"_s, u"tenant"_s }), report.constData());
+    }
 }
 
-void CliRandomTokensTest::theListedKeyIsOnlyALead()
+void CliRandomTokensTest::aLoneSecretIsNeitherPrintedNorReleased()
+{
+    RedisPyServer server;
+    const QByteArray secret = randomUuidHex();
+    for (const char* key : { "api_key:7", "master_key" })
+        server.cli.ask({ "SET", key, secret });
+
+    for (const QString& command : { u"list --possible"_s, u"list --possible --json"_s,
+             u"list --possible --columns key,token"_s, u"watch --possible --json --duration 2s"_s }) {
+        const QByteArray text = server.run(command).out;
+        QVERIFY2(text.contains("api_key:7") && text.contains("master_key"), text.constData());
+        QVERIFY2(!text.contains(secret.first(8)), text.constData());
+    }
+
+    QCOMPARE(server.selectedCount(u"--filter api_key --possible"_s), 0);
+    QCOMPARE(server.run(u"force-release api_key:7 --any-token --yes --reason test"_s).status, 0);
+    QCOMPARE(server.cli.ask({ "EXISTS", "api_key:7" }), "0");
+}
+
+void CliRandomTokensTest::aPossibleLockIsOnlyALead()
 {
     RedisPyServer server;
     server.cacheScript();
@@ -195,7 +237,7 @@ void CliRandomTokensTest::aTraceProvesTheLock_data()
     QTest::addColumn<bool>("isProof");
     QTest::newRow("reads") << u"read"_s << false;
     QTest::newRow("refused attempts") << u"refusal"_s << true;
-    QTest::newRow("one release") << u"release"_s << true;
+    QTest::newRow("releases") << u"release"_s << true;
 }
 
 void CliRandomTokensTest::aTraceProvesTheLock()
@@ -211,7 +253,7 @@ void CliRandomTokensTest::aTraceProvesTheLock()
     else
         server.abandon("checkout", token);
 
-    bool wasReleased = false;
+    int releases = 0;
     const CliResult traced = server.traceWhile([&] {
         // An earlier access would reset the idle time, which is the only evidence of the age.
         if (!server.cli.ask({ "CLIENT", "LIST" }).contains("cmd=monitor"))
@@ -221,12 +263,12 @@ void CliRandomTokensTest::aTraceProvesTheLock()
             server.cli.ask({ "GET", "checkout" });
         } else if (use == u"refusal") {
             server.cli.ask({ "SET", "checkout", randomUuidHex(), "NX" });
-        } else if (!wasReleased) {
+        } else if (releases < 5) {
             const QByteArray next = randomUuidHex();
             server.cli.ask({ "EVAL", releaseScript, "1", "checkout", token });
             server.cli.ask({ "SET", "checkout", next, "NX" });
             server.cli.ask({ "EVAL", releaseScript, "1", "checkout", next });
-            wasReleased = true;
+            ++releases;
         }
     });
     QVERIFY2(traced.json()[u"traced"].toBool(), traced.err.constData());
@@ -235,24 +277,6 @@ void CliRandomTokensTest::aTraceProvesTheLock()
         server.abandon("checkout");
     const QByteArray report = use == u"release" ? server.diagnosis() : traced.out;
     QVERIFY2(report.contains("lockscope-cli force-release") == isProof, report.constData());
-}
-
-void CliRandomTokensTest::aWatchFindsALaterScript()
-{
-    RedisPyServer server;
-    server.cli.ask({ "SET", "checkout", randomUuidHex() });
-    const auto watch = server.cli.startWithProgress({ u"watch"_s, u"--json"_s });
-    QVERIFY(CliFixture::waitUntilWatching(*watch));
-    server.cacheScript();
-
-    QByteArray events;
-    const auto isListed = [&] {
-        events += watch->readAllStandardOutput();
-        return events.contains("redis-py");
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isListed(), 60'000);
-    watch->terminate();
-    QVERIFY(watch->waitForFinished());
 }
 
 void CliRandomTokensTest::aKnownLockIsNoPermanentClaim()

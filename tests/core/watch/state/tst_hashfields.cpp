@@ -23,11 +23,15 @@ struct WatchedHash {
     SteppedClock clock;
     ScriptedServer server;
     Connection connection { server.spec(), openGate(true) };
-    LockTracker tracker { clock, {} };
+    LockTracker tracker;
     LockVerifier verifier { connection, clock, tracker, {} };
     QByteArray key = "locks";
 
-    WatchedHash() { verifier.setHearing(ListenMode::Notifications); }
+    explicit WatchedHash(LockTracker::Options options = {})
+        : tracker(clock, std::move(options))
+    {
+        verifier.setHearing(ListenMode::Notifications);
+    }
 
     [[nodiscard]] KeyReading reading(const std::vector<KeyElement>& fields, qint64 ttlMs = -1) const
     {
@@ -116,8 +120,7 @@ void HashFieldsTest::onlyAnotherOwnerBeginsAHold()
     QFETCH(const QByteArray, before);
     QFETCH(const QByteArray, after);
     QFETCH(const bool, isNewHold);
-    WatchedHash hash;
-    hash.tracker.showPossible(true);
+    WatchedHash hash({ .possible = true });
     hash.readAfter(0s, { { "invoice-run", before } });
     hash.readAfter(15s, { { "invoice-run", before } });
     QCOMPARE(hash.takeKinds(), Kinds { LockEventKind::Found });

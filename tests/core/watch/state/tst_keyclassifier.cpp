@@ -28,61 +28,134 @@ bool belongsInTable(KeyClassifier& classifier, const KeyReading& reading)
     return classifier.classify(look, nullptr);
 }
 
+/// A classifier whose first scan has ended.
+struct ScannedKeys {
+    explicit ScannedKeys(KeyClassifier::Options options = {})
+        : classifier(std::move(options), [](const QByteArray&) { return false; })
+    {
+        std::ignore = classifier.takePostponed();
+    }
+
+    bool read(const QByteArray& key, qint64 ttlMs = -1, const QByteArray& value = "f47ac10b58cc4372a5670e02b2c3d479")
+    {
+        return belongsInTable(classifier, stringReadingOf(key, value, ttlMs));
+    }
+    [[nodiscard]] QByteArrayList sample() const
+    {
+        QByteArrayList keys;
+        for (const QList<PossibleLock> all = classifier.possibleSample(); const PossibleLock& lock : all)
+            keys += lock.key;
+        return keys;
+    }
+
+    KeyClassifier classifier;
+};
+
+/// A different word for each number below 676.
+QByteArray wordNumber(int number) { return QByteArray("vel") + char('a' + number / 26) + char('a' + number % 26); }
+
 } // namespace
 
 /// The two classes that decide for LockTracker what a reading means.
 class KeyClassifierTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aLaterTtlEndsTheDoubtOfAScript();
-    void aCachedScriptListsOnlyAFewKeys();
+    void aCachedScriptMakesOnlyAPossibleLock();
+    void aLoneTokenIsPossibleUnderAnyName();
+    void aCrowdIsData_data();
+    void aCrowdIsData();
+    void aCrowdDisplacesNoLoneKey();
+    void keysThatHaveGoneMakeNoCrowd();
+    void possibleLocksAreRanked();
     void aLockWithoutItsTtlIsCountedAndCanBeShown();
     void marksOverrideTheRules();
     void renewalsMakeAShortTokenALock();
     void anEndingIsExplainedByTheDeadline();
 };
 
-void KeyClassifierTest::aLaterTtlEndsTheDoubtOfAScript()
+void KeyClassifierTest::aCachedScriptMakesOnlyAPossibleLock()
 {
-    KeyClassifier classifier({}, [](const QByteArray&) { return true; });
-    LockRecord known;
-    known.confidence = leastLockConfidence;
-    const KeyReading reading = stringReadingOf("order:7", "f47ac10b58cc4372a5670e02b2c3d479", 30'000);
-    QVERIFY(!classifier.observeRenewal(reading, &known));
-
-    known.extras.set(&LockExtras::doubt, onlyScriptDoubt);
-    QVERIFY(classifier.observeRenewal(reading, &known));
+    ScannedKeys keys;
+    FamilySet served;
+    keys.classifier.setServed(served.set(redisPyReleaseBit));
+    QVERIFY(!keys.read("checkout"));
+    QCOMPARE(keys.sample(), QByteArrayList { "checkout" });
+    QCOMPARE(keys.classifier.possibleSample().at(0).hold->family, keys.classifier.registry().byName("redis-py"));
 }
 
-void KeyClassifierTest::aCachedScriptListsOnlyAFewKeys()
+void KeyClassifierTest::aLoneTokenIsPossibleUnderAnyName()
 {
-    QSet<QByteArray> listed;
-    KeyClassifier classifier({}, [&listed](const QByteArray& key) { return listed.contains(key); });
-    const auto isListed = [&classifier](const QByteArray& key, qint64 ttlMs = -1) {
-        return belongsInTable(classifier, stringReadingOf(key, "f47ac10b58cc4372a5670e02b2c3d479", ttlMs));
-    };
-    QVERIFY(classifier.takePostponed().empty()); // the first scan has ended
-
-    // The scripts that renew a lock are not enough.
-    FamilySet served;
-    classifier.setServed(served.set(size_t(classifier.registry().byName("redis-py"))));
-    QVERIFY(!isListed("checkout"));
-
-    classifier.setServed(served.set(redisPyReleaseBit));
-    QVERIFY(!isListed("checkout", 86'400'000));
-    for (int i = 0; i < 15; ++i) {
-        QVERIFY(isListed("shop:" + QByteArray::number(i)));
-        listed += "shop:" + QByteArray::number(i);
+    ScannedKeys keys;
+    for (const char* key : { "sync_repository_access_cron_task:repo-access", "session:7", "cache:catalog:version" }) {
+        QVERIFY(!keys.read(key));
+        QVERIFY2(keys.sample().contains(key), key);
     }
+    QVERIFY(!keys.read("heartbeat:mailer", -1, "web-3:4242"));
+    QVERIFY(!keys.read("greeting:home", -1, "some words here"));
+    QCOMPARE(keys.classifier.possibleCount(), quint64(4));
 
-    // A key that has gone does not count.
-    listed.remove("shop:0");
-    QVERIFY(isListed("shop:15"));
-    listed += "shop:15";
+    // Only its name selects such a key for a release.
+    ScannedKeys listed({ .possible = true });
+    const KeyReading reading = stringReadingOf("session:7", classifiedToken, -1);
+    const ChangeHints hints;
+    LockLook look { reading, hints, {}, {}, {} };
+    QVERIFY(listed.classifier.classify(look, nullptr));
+    QCOMPARE(look.match.own, Verdict::None);
+}
 
-    QVERIFY(!isListed("shop:16"));
-    QCOMPARE(classifier.takePostponed().size(), size_t(15));
-    QVERIFY(!isListed("shop:1") && isListed("checkout"));
+void KeyClassifierTest::aCrowdIsData_data()
+{
+    QTest::addColumn<QByteArray>("form");
+    QTest::newRow("last word") << QByteArray("session:%");
+    QTest::newRow("first word") << QByteArray("%:api:token");
+    QTest::newRow("underscores") << QByteArray("access_token_%");
+    QTest::newRow("mail addresses") << QByteArray("token:%.smith@%.example");
+    QTest::newRow("two identifiers") << QByteArray("session:%1:%2");
+}
+
+void KeyClassifierTest::aCrowdIsData()
+{
+    QFETCH(const QByteArray, form);
+    ScannedKeys keys;
+    for (int i = 0; i < 40; ++i) {
+        keys.read(QByteArray(form).replace("%", wordNumber(i)));
+        QCOMPARE(keys.classifier.possibleCount(), quint64(i < 15 ? i + 1 : 0));
+    }
+    QVERIFY(keys.sample().isEmpty());
+}
+
+void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
+{
+    for (const bool samplesAll : { false, true }) {
+        ScannedKeys keys({ .samplesAllPossible = samplesAll });
+        for (int i = 0; i < 500; ++i)
+            keys.read("tenant:" + wordNumber(i));
+        keys.read("nightly-report");
+
+        QCOMPARE(keys.classifier.possibleCount(), quint64(501));
+        QCOMPARE(keys.sample().first(), "nightly-report");
+        QCOMPARE(keys.sample().size(), samplesAll ? 501 : 1 + PossibleSample::mostKeysOfCrowd);
+    }
+}
+
+void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
+{
+    ScannedKeys keys;
+    for (int i = 0; i < 40; ++i) {
+        keys.classifier.forgetPossible("access:" + wordNumber(i));
+        keys.read("access:" + wordNumber(i + 1));
+    }
+    QCOMPARE(keys.sample(), QByteArrayList { "access:" + wordNumber(40) });
+}
+
+void KeyClassifierTest::possibleLocksAreRanked()
+{
+    ScannedKeys keys;
+    keys.read("weekly/digest", 86'400'000);
+    for (const char* key : { "session:7", "shop:east", "shop:west", "nightly-report" })
+        keys.read(key);
+    QCOMPARE(
+        keys.sample(), (QByteArrayList { "nightly-report", "shop:east", "shop:west", "session:7", "weekly/digest" }));
 }
 
 void KeyClassifierTest::aLockWithoutItsTtlIsCountedAndCanBeShown()
@@ -92,8 +165,7 @@ void KeyClassifierTest::aLockWithoutItsTtlIsCountedAndCanBeShown()
     QVERIFY(!belongsInTable(classifier, stringReadingOf("lock:config:7", "1", -1)));
     QVERIFY(!belongsInTable(classifier, stringReadingOf("page:7", "some words here", -1)));
     QCOMPARE(classifier.possible().count(), quint64(1));
-    QVERIFY(classifier.showPossible(true));
-    QVERIFY(belongsInTable(classifier, stringReadingOf("lock:config:7", "1", -1)));
+    QVERIFY(ScannedKeys({ .possible = true }).read("lock:config:7", -1, "1"));
 }
 
 void KeyClassifierTest::marksOverrideTheRules()

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/secretpossible.h"
+
+#include "locks/names/credentialname.h"
+#include "locks/names/namequery.h"
+#include "locks/names/namewords.h"
+
+namespace lockscope {
+
+namespace {
+
+bool mayNameSecret(const QByteArray& key)
+{
+    const NameSense name = nameSenseOf(key);
+    if (name.ofSecret || name.ofSignIn || namesCredential(key) || containsSecretCompound(key))
+        return true;
+
+    // `lock_key` names a lock, but `master_key` stores one.
+    return lockWordIn(key) == LockWord::None && NameQuery("key").fit(key) == NameFit::Words;
+}
+
+} // namespace
+
+void hidePossibleSecrets(std::vector<SharedLock>& locks)
+{
+    for (SharedLock& lock : locks) {
+        if (!isPossible(*lock) || !mayNameSecret(lock->key))
+            continue;
+
+        LockRecord hidden = *lock;
+        hidden.token.clear();
+        hidden.hasToken = false;
+        hidden.extras = {};
+        hidden.extras.set(&LockExtras::doubt, lock->extras->doubt);
+        lock = std::move(hidden);
+    }
+}
+
+void hidePossibleSecrets(std::vector<LockEvent>& events)
+{
+    for (LockEvent& event : events) {
+        if (!event.isOfPossibleLock || !mayNameSecret(event.key))
+            continue;
+
+        event.token.clear();
+        event.previousToken.clear();
+        event.hasToken = event.hasPreviousToken = false;
+    }
+}
+
+} // namespace lockscope
