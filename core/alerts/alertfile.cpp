@@ -82,6 +82,7 @@ private:
     void readLine(const QString& text);
     void beginSection(const QString& line);
     void endSection();
+    void endRule();
     void keepOwnRuleOfLaterName();
     void readEntry(const ConfLine<QStringView>& line);
     void readRule(const QString& key, const QString& value);
@@ -93,16 +94,16 @@ private:
     void readTime(const QString& value, Milliseconds& time);
     void readSeverity(const QString& value, AlertSeverity& severity);
     void addUnknown(const QString& key, const QStringList& known);
-    void fault(const QString& message, int line = 0)
-    {
-        m_contents.faults.append({ line > 0 ? line : m_line, message });
-    }
+    void fault(const QString& message, int line = 0);
 
     AlertFileContents m_contents;
     Section m_section = Section::None;
     AlertRule m_rule;
     AlertHook m_hook;
     QHash<QString, int> m_seen; // entries of this section, and sections, by line
+    QString m_ruleSection; // the name in the header, even an invalid one; empty outside a rule
+    bool m_isRuleRejected = false;
+    bool m_hasTooManyRules = false;
     bool m_saysSomething = false; // the rule has a filter or a condition
     int m_sectionLine = 0;
     int m_line = 0;
@@ -127,6 +128,15 @@ AlertFileContents AlertFileParser::parse(const QByteArray& text)
     return std::move(m_contents);
 }
 
+void AlertFileParser::fault(const QString& message, int line)
+{
+    m_contents.faults.append({ line > 0 ? line : m_line, message });
+    if (m_ruleSection.isEmpty())
+        m_contents.isUsable = false;
+    else
+        m_isRuleRejected = true;
+}
+
 void AlertFileParser::readLine(const QString& text)
 {
     const ConfLine<QStringView> line = readConfLine(text);
@@ -141,6 +151,10 @@ void AlertFileParser::beginSection(const QString& line)
     endSection();
     m_section = Section::Skipped;
     m_sectionLine = m_line;
+    static const QRegularExpression anyRule(
+        QStringLiteral(R"(^\[\s*rule\s+([^\]\s][^\]]{0,79}))"), QRegularExpression::CaseInsensitiveOption);
+    m_ruleSection = anyRule.match(line).captured(1).trimmed();
+
     static const QRegularExpression form(
         QStringLiteral(R"(^\[\s*(rule|hook)\s+([A-Za-z0-9][A-Za-z0-9._-]{0,39})\s*\]\s*([#;].*)?$)"),
         QRegularExpression::CaseInsensitiveOption);
@@ -211,24 +225,32 @@ void AlertFileParser::endSection()
             return fault(AlertText::tr("this hook has no 'command'"), m_sectionLine);
         m_contents.hooks += m_hook;
     }
-    if (ended != Section::Rule)
-        return;
-    const bool isFaulty
-        = !m_contents.faults.isEmpty() && m_contents.faults.last().line > m_sectionLine; // that may be why
-    if (!m_saysSomething && isFaulty)
-        return;
+    if (ended == Section::Rule && !m_isRuleRejected)
+        endRule();
+    if (std::exchange(m_isRuleRejected, false))
+        m_contents.rejectedRules += m_ruleSection;
+    m_ruleSection.clear();
+}
+
+void AlertFileParser::endRule()
+{
     if (!m_saysSomething)
         return fault(AlertText::tr("this rule has neither 'filter' nor 'condition'"), m_sectionLine);
     if (m_rule.condition == AlertCondition::Failing && !m_rule.filterText.isEmpty())
         return fault(
             AlertText::tr("the condition 'failing' is about the server, and accepts no filter"), m_sectionLine);
+
     const auto same = std::ranges::find(m_contents.rules, m_rule.name, &AlertRule::name);
-    if (same != m_contents.rules.end())
+    if (same != m_contents.rules.end()) {
         *same = m_rule;
-    else if (m_contents.rules.size() < maximumAlertRules)
+    } else if (m_contents.rules.size() < maximumAlertRules) {
         m_contents.rules += m_rule;
-    else
-        fault(AlertText::tr("there are more than %1 rules").arg(maximumAlertRules), m_sectionLine);
+    } else {
+        m_isRuleRejected = true;
+        if (!std::exchange(m_hasTooManyRules, true))
+            fault(AlertText::tr("there are more than %1 rules, including the default rules").arg(maximumAlertRules),
+                m_sectionLine);
+    }
 }
 
 void AlertFileParser::readEntry(const ConfLine<QStringView>& line)
@@ -321,17 +343,10 @@ void AlertFileParser::addUnknown(const QString& key, const QStringList& known)
 
 void AlertFileParser::readFilter(const QString& value)
 {
-    // Earlier versions refused only these terms. A file with other errors must still load after an upgrade.
-    static const QRegularExpression alwaysRefused(
-        QStringLiteral("\\A(?:[a-z]+[<>]|(?:state|mode|type|stuck|family):\\S)"));
     const QList<FilterClause> clauses = parseFilterClauses(value);
     for (const FilterClause& clause : clauses) {
-        if (clause.error.isEmpty())
-            continue;
-        if (clause.text.contains(alwaysRefused) && !clause.text.endsWith(u','))
+        if (!clause.error.isEmpty())
             fault(clause.error);
-        else
-            m_contents.filterErrors.append({ m_line, clause.error });
     }
     const bool endsQuoted = clauses.last().value.startsWith(u'"') || clauses.first().value.startsWith(u'"');
     if (const QString doubt = endsQuoted ? QString() : typedDoubt(value.toUtf8()); !doubt.isEmpty())

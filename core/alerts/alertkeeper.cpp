@@ -44,6 +44,7 @@ AlertKeeper::AlertKeeper(const Options& options, const Clock& clock)
     : m_options(options)
     , m_clock(clock)
     , m_judge(std::make_unique<AlertJudge>(options.setting))
+    , m_ownFaults(options.setting.server)
     , m_lock(options.files.state)
     , m_rulesFollower(options.rulesFile)
     , m_silencesFollower(options.files.silences)
@@ -80,37 +81,45 @@ std::unique_ptr<AlertKeeper> AlertKeeper::startForWindow(const Options& options)
     if (const Result<bool> read = keeper->readRules(); !read)
         keeper->m_faults = { errorMessage(read.error()) };
     (void)keeper->readSilences();
-    keeper->m_isBegun = !options.files.state.isEmpty() && makeFolderOf(options.files.state) && keeper->m_lock.take(0ms);
+    keeper->m_isBegun = !options.files.state.isEmpty() && keeper->takeLock(0ms);
     keeper->save();
     return keeper;
 }
 
 Result<std::unique_ptr<AlertKeeper>> AlertKeeper::start(const Options& options, const Clock& clock)
 {
-    if (const Status made = makeFolderOf(options.files.state); !made)
-        return fail(made.error());
     std::unique_ptr<AlertKeeper> keeper(new AlertKeeper(options, clock));
     if (const Status begun = keeper->begin(); !begun)
         return fail(begun.error());
     return keeper;
 }
 
+Status AlertKeeper::takeLock(Milliseconds patience)
+{
+    if (m_hasLock)
+        return {};
+
+    const Status taken = makeFolderOf(m_options.files.state).and_then([&] { return m_lock.take(patience); });
+    m_hasLock = taken.has_value();
+    if (!taken && m_lock.isTakenElsewhere())
+        return fail(fileInUseError(
+            AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server)));
+    return taken;
+}
+
 Status AlertKeeper::begin()
 {
     // Whoever only asks whether somebody judges has it for a moment.
-    if (const Status taken = m_lock.take(500ms); !taken) {
-        if (m_lock.isTakenElsewhere())
-            return fail(fileInUseError(
-                AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server)));
+    if (const Status taken = takeLock(500ms); !taken && !isDiskFull(taken.error()))
         return taken;
-    }
     if (const Result<bool> read = readRules(); !read)
         return fail(read.error());
-    if (!m_faults.isEmpty())
+    if (!m_hasRules)
         return fail(ErrorKind::Usage, m_faults.join(QStringLiteral("; ")));
     // Somebody with more rights may silence, and a file that is replaced keeps its owner.
     if (const qint64 now = moment().wallMs; !QFileInfo::exists(m_options.files.silences)) {
-        if (const Status made = addSilence(m_options.files, { {}, now, now, {}, {} }); !made)
+        if (const Status made = addSilence(m_options.files, { {}, now, now, {}, {} });
+            !made && !isDiskFull(made.error()))
             return made;
     }
     (void)readSilences();
@@ -121,8 +130,8 @@ Status AlertKeeper::begin()
             return fail(state.error());
 
         // A damaged state must not prevent new alerts.
-        m_faults = { AlertText::tr("earlier alerts could not be loaded because %1 is corrupt; the file was saved as %2")
-                         .arg(m_options.files.state, *aside) };
+        m_faults += AlertText::tr("earlier alerts could not be loaded because %1 is corrupt; the file was saved as %2")
+                        .arg(m_options.files.state, *aside);
         state = AlertState();
     }
     if (!state)
@@ -135,6 +144,7 @@ Status AlertKeeper::begin()
 void AlertKeeper::resume(const AlertState& state)
 {
     m_judge->remember(state.memory, moment());
+    m_ownFaults.remember(state.notices);
     m_runs += state.runs;
     m_runs = m_runs.last(std::min(m_runs.size(), mostKeptRuns));
 
@@ -184,7 +194,7 @@ LockDelta AlertKeeper::restartJudge()
 void AlertKeeper::standBy(const QString& server)
 {
     if (m_duty == Duty::Active) {
-        for (const QList<Notice> sent = m_judge->activeNotices(moment()); const Notice& notice : sent)
+        for (const QList<Notice> sent = activeNotices(); const Notice& notice : sent)
             m_sentIds.insert(notice.id);
     }
     m_activeServer = server;
@@ -198,7 +208,7 @@ void AlertKeeper::cover()
 
     setDuty(Duty::Covering);
     QList<HookTask> tasks;
-    for (const QList<Notice> active = m_judge->activeNotices(moment()); const Notice& notice : active) {
+    for (const QList<Notice> active = activeNotices(); const Notice& notice : active) {
         if (!m_sentIds.contains(notice.id))
             tasks += tasksOf(notice);
         m_sentIds.insert(notice.id);
@@ -280,19 +290,19 @@ Result<bool> AlertKeeper::readRules()
     const QByteArray written = text->value_or(QByteArray(""));
     if (m_rulesText == written)
         return false; // something else in that folder
-    const bool isReload = std::exchange(m_rulesText, written).has_value();
+    m_rulesText = written;
     const AlertFileContents contents = parseAlertFile(written);
     m_faults.clear();
-    for (const AlertFileFault& fault : isReload ? contents.faults + contents.filterErrors : contents.faults)
+    for (const AlertFileFault& fault : contents.faults)
         m_faults += faultText(fault, QFileInfo(m_options.rulesFile).fileName());
-    if (!m_faults.isEmpty())
+    // The last good rules are better than a part of the new ones, and a part is better than none.
+    if (!contents.isUsable || (m_hasRules && !m_faults.isEmpty()))
         return true;
-    if (m_isForWindow) {
-        for (const AlertFileFault& error : contents.filterErrors)
-            m_faults += faultText(error, QFileInfo(m_options.rulesFile).fileName());
-    } else {
+
+    m_hasRules = true;
+    m_ownFaults.setRules(contents, m_faults);
+    if (!m_isForWindow)
         m_hookList = contents.hooks;
-    }
     m_hooks.setHooks(m_hookList);
     if (std::ranges::any_of(m_hookList, [](const AlertHook& hook) { return hook.repeat > 0ms; }))
         m_repeat.start(repeatCheckInterval);
@@ -350,6 +360,11 @@ void AlertKeeper::take(const ProblemReport& problems)
 
     tell(m_judge->take(problems, moment()));
     plan();
+}
+
+void AlertKeeper::reviewFaults(const std::optional<Error>& recording)
+{
+    send(m_ownFaults.review(recording ? recording : m_saveError, moment()));
 }
 
 void AlertKeeper::look()
@@ -495,7 +510,7 @@ void AlertKeeper::repeat()
             continue;
         due = now.now + hook.repeat;
         if (!active)
-            active = m_judge->activeNotices(now);
+            active = activeNotices();
         for (const Notice& notice : std::as_const(*active)) {
             if (hook.wants(notice) && maySend(notice))
                 m_hooks.add({ hook, notice, 0, true });
@@ -536,17 +551,18 @@ void AlertKeeper::save()
         state.remarks.lines += m_faults;
     if (m_duty != Duty::Active)
         state.remarks.lines += dutyText();
-    state.notices = m_judge->notices(now);
+    state.notices = m_judge->notices(now) + m_ownFaults.notices();
     state.runs = m_runs;
     state.open = m_hooks.open() + m_open + (m_traced ? tasksOf(*m_traced) : QList<HookTask>());
     state.open.removeIf([](const HookTask& task) { return task.isRepeat; });
     m_savedChanges = m_judge->changes();
     // Only one program's state names the servers, and its successor continues from that state.
     const bool keepsMemory = !m_isForWindow && m_duty == Duty::Active;
-    const Status saved = saveAlertState(m_options.files, state, keepsMemory ? m_judge->memory(now) : QByteArray("{}"));
-    if (!saved)
+    const QByteArray memory = keepsMemory ? m_judge->memory(now) : QByteArray("{}");
+    const Status saved = takeLock(0ms).and_then([&] { return saveAlertState(m_options.files, state, memory); });
+    if (!saved && m_hasLock)
         markAlertStateOutdated(m_options.files);
-    else if (!m_runs.isEmpty())
+    else if (saved && !m_runs.isEmpty())
         logProgress(steadyNow(), QStringLiteral("saved hook run %1").arg(noticeStateName(m_runs.constLast().state)));
     const auto took = std::chrono::ceil<Milliseconds>(m_clock.now() - now.now);
     m_saveDelay = std::clamp<Milliseconds>(restOfSaves * took, saveDelay, longestHeartbeat);

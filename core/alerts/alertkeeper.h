@@ -3,6 +3,7 @@
 
 #include "alerts/alertjudge.h"
 #include "alerts/alertstate.h"
+#include "alerts/recorderfaults.h"
 #include "base/files/filefollower.h"
 #include "base/files/savefile.h"
 
@@ -27,8 +28,8 @@ public:
         /// Equal for programs that evaluate the same rules file for the same locks of a server.
         QString scope {};
     };
-    /// Errors: Taken (another program judges this server), Storage, Unreadable, NotSupported (what was kept is of a
-    /// later version), Usage (a fault in the rules).
+    /// Errors: Taken (another program judges this server), Storage (but not for a full disk), Unreadable, NotSupported
+    /// (what was kept is of a later version), Usage (a fault outside the rule sections).
     [[nodiscard]] static Result<std::unique_ptr<AlertKeeper>> start(
         const Options& options, const Clock& clock = SystemClock::instance());
     /// For a window: it runs no hooks and restores no state, and errors only appear in faults(). It writes
@@ -51,9 +52,12 @@ public:
     void take(const LockDelta& delta);
     /// The latest report of the watch's problem log, about once a second.
     void take(const ProblemReport& problems);
+    /// Sends the alerts about rejected rules and unsaved files. Call it about once a second. `recording`: why the
+    /// recording cannot be written at present.
+    void reviewFaults(const std::optional<Error>& recording);
 
     [[nodiscard]] const AlertJudge& judge() const { return *m_judge; }
-    [[nodiscard]] QList<Notice> notices() const { return m_judge->notices(moment()); }
+    [[nodiscard]] QList<Notice> notices() const { return m_judge->notices(moment()) + m_ownFaults.notices(); }
     /// What is wrong in the rules file, each as `alerts.conf:12: …`; the last good rules stay in use. After start()
     /// also that the state of the last run was damaged.
     [[nodiscard]] const QStringList& faults() const { return m_faults; }
@@ -79,6 +83,11 @@ private:
 
     AlertKeeper(const Options& options, const Clock& clock);
     [[nodiscard]] Status begin();
+    [[nodiscard]] Status takeLock(Milliseconds patience);
+    [[nodiscard]] QList<Notice> activeNotices() const
+    {
+        return m_judge->activeNotices(moment()) + m_ownFaults.notices();
+    }
     void resume(const AlertState& state);
     void takeOverState(const AlertFiles& other, const ServerLineage& lineage, bool withAlerts);
     [[nodiscard]] LockDelta restartJudge();
@@ -108,7 +117,9 @@ private:
     const Options m_options;
     const Clock& m_clock;
     std::unique_ptr<AlertJudge> m_judge; ///< not null
+    RecorderFaults m_ownFaults;
     FileLock m_lock;
+    bool m_hasLock = false; ///< false after a start on a full disk
     HookRunner m_hooks;
     QList<AlertHook> m_hookList;
     QList<HookRun> m_runs; ///< the newest, oldest first
@@ -116,6 +127,7 @@ private:
     FileFollower m_silencesFollower;
     QStringList m_faults;
     std::optional<QByteArray> m_rulesText;
+    bool m_hasRules = false;
     QTimer m_look;
     SteadyTime m_lookDueAt {}; // on the real clock
     QTimer m_save;

@@ -67,14 +67,14 @@ struct AlertHook {
 
 using AlertFileFault = ConfFault;
 
-/// What a rules file says, with the shipped rules. Only one without faults may be used.
+/// What a rules file says, with the shipped rules.
 struct AlertFileContents {
     QList<AlertRule> rules; ///< the shipped ones first, as the file has changed them
     QList<AlertHook> hooks;
     QList<AlertFileFault> faults; ///< by line
-    /// Invalid filter terms that earlier versions took for search text. They are errors wherever rules are checked or
-    /// edited, but the file still loads at startup, with the earlier meaning.
-    QList<AlertFileFault> filterErrors;
+    /// The names of the rule sections with faults. `rules` lacks them, or has the shipped rule of that name.
+    QStringList rejectedRules;
+    bool isUsable = true; ///< all faults are in rule sections
     QList<AlertFileFault> doubts; ///< by line: what is used as it stands, though it is probably not what was meant
 };
 

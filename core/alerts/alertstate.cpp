@@ -198,9 +198,9 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
 {
     QList<Notice> notices = state.notices;
     const bool isTold = std::any_of(notices.begin(), notices.end(), [](const Notice& notice) {
-        // The alert about unreadable locks has the same rule, but says nothing about an outage or a stopped recorder.
+        // Other alerts have the same rule, but say nothing about an outage or a stopped recorder.
         return notice.rule == QLatin1StringView("blind") && notice.state == NoticeState::CannotTell
-            && !notice.id.startsWith(QLatin1StringView("hidden-"));
+            && notice.id.startsWith(QLatin1StringView("blind"));
     });
     const bool isCurrent = state.isCurrent(nowMs);
     if (isCurrent && (isTold || !state.blindness))

@@ -54,6 +54,7 @@ enum class ErrorCase : quint8 {
     PortInUse, ///< Connect: Lockscope itself had to listen
     WaitingRefused, ///< Taken: a request that waits for the lock would be refused
     SavedAsReadOnly, ///< ReadOnly: the setting of Error::savedConnection is the cause
+    DiskFull, ///< Storage: the disk, a quota or the file size limit leaves no room
 };
 
 /// A failure as a value: a kind for programs, a detail for people. Never holds a secret.

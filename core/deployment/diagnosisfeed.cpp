@@ -57,6 +57,7 @@ void DiagnosisFeed::pull()
         return;
     m_period.take(*delta);
     m_journal.take(*delta);
+    m_evictions.take(*delta);
     if (const QueryMatcher* matcher = m_period.matcher())
         m_story.take(*delta, *matcher, EvidenceMoment::of(SystemClock::instance()));
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
@@ -69,6 +70,12 @@ void DiagnosisFeed::onProgress(const TraceReport& report)
     m_period.take(report);
     if (m_period.isSettled(true))
         m_deployment.stopTrace(TraceStop::None);
+}
+
+bool DiagnosisFeed::canEvict() const
+{
+    return std::ranges::any_of(
+        m_period.locks().status().nodes, [](const NodeStatus& node) { return node.errors.canEvict; });
 }
 
 bool DiagnosisFeed::isReachable() const

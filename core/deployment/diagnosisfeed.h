@@ -4,6 +4,7 @@
 #include "deployment/deployment.h"
 #include "problems/observationperiod.h"
 #include "reports/diagnosis/observedstory.h"
+#include "reports/facts/evictions.h"
 #include "reports/facts/keyjournal.h"
 
 namespace lockscope {
@@ -23,6 +24,9 @@ public:
     [[nodiscard]] ObservationPeriod& period() { return m_period; }
     [[nodiscard]] const ObservationPeriod& period() const { return m_period; }
     [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
+    [[nodiscard]] const Evictions& evictions() const { return m_evictions; }
+    /// Whether any server evicts keys at its memory limit.
+    [[nodiscard]] bool canEvict() const;
     /// Why the server has never been reached, or has refused the watch; empty otherwise.
     [[nodiscard]] std::optional<Error> failure() const { return m_failure; }
     [[nodiscard]] bool wasConnected() const { return m_wasConnected; }
@@ -41,6 +45,7 @@ private:
     ObservationPeriod m_period;
     ObservedStory m_story;
     KeyJournal m_journal;
+    Evictions m_evictions;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

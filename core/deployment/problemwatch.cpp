@@ -53,6 +53,7 @@ void ProblemWatch::followDeployment()
 {
     disconnect(m_publications);
     m_journal = KeyJournal();
+    m_evictions = m_diagnosedEvictions = Evictions();
     m_memory.follow(nullptr);
     m_recording.clear();
     m_diagnosis = {};
@@ -74,6 +75,10 @@ void ProblemWatch::followDeployment()
 void ProblemWatch::take(const LockDelta& delta)
 {
     m_journal.take(delta);
+    m_evictions.take(delta);
+    if (isDiagnosing() && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
+        Q_EMIT changed();
+
     if (m_wasScanned || !delta.status.completeness.complete)
         return;
 
@@ -139,6 +144,8 @@ void ProblemWatch::diagnose(const QList<qint32>& databases)
     m_trace.setDuration(interactiveDiagnosisDuration);
     m_trace.prepare({}, databases);
     m_memory.recallSoon();
+    m_evictions.restart();
+    m_diagnosedEvictions = m_evictions;
     m_previousDuration = previous;
     onTraceChanged();
     Q_EMIT changed();

@@ -3,6 +3,7 @@
 
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
+#include "reports/facts/evictions.h"
 #include "reports/facts/keyjournal.h"
 #include "trends/activitylog.h"
 
@@ -30,6 +31,8 @@ public:
     /// As ProblemKeeper::takeActivities(), for the one LockTrends of the view.
     [[nodiscard]] GroupActivities takeActivities() const;
     [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
+    /// During the running or latest diagnosis.
+    [[nodiscard]] const Evictions& evictions() const { return m_diagnosedEvictions; }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;
     [[nodiscard]] const QString& recording() const { return m_recording; } ///< as Recall::recording; may be empty
@@ -37,8 +40,8 @@ public:
     [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
 
 Q_SIGNALS:
-    /// diagnosis() or isDiagnosing() has changed. While there are problems or leads, this is emitted once a second, or
-    /// up to every three seconds if thousands of locks may have a problem.
+    /// diagnosis(), evictions() or isDiagnosing() has changed. While there are problems or leads, this is emitted once
+    /// a second, or up to every three seconds if thousands of locks may have a problem.
     void changed();
 
 private:
@@ -52,6 +55,8 @@ private:
     TraceFlow& m_trace;
     QMetaObject::Connection m_publications;
     KeyJournal m_journal;
+    Evictions m_evictions; // since the latest diagnosis began
+    Evictions m_diagnosedEvictions;
     MemoryFollower m_memory;
     QString m_recording;
     ProblemReport m_diagnosis;

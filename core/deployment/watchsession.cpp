@@ -141,6 +141,8 @@ void WatchSession::exchangeWithLog()
 
     if (m_duty)
         m_duty->review();
+    if (m_alerts)
+        m_alerts->reviewFaults(m_deployment->recorderStatus().value_or(RecorderStatus()).error);
     ProblemKeeper* log = m_deployment->problemLog();
     if (!log)
         return;

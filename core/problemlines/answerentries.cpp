@@ -320,6 +320,16 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
         AnswerRank::Status, { .title = title, .sentence = sentence, .isAllClear = !reading.mayBeWrongDatabase });
 }
 
+/// Evictions qualify an answer that names no problem. Beside a worse entry, they get their own.
+void addEvictionAnswer(QList<AnswerEntry>& entries, const QString& evictions)
+{
+    const auto first = std::ranges::max_element(entries, {}, &AnswerEntry::rank);
+    if (first != entries.end() && first->rank == AnswerRank::Status)
+        first->note.sentence = QString(evictions + u' ' + first->note.sentence).trimmed();
+    else
+        entries.append({ AnswerRank::Hint, { .id = "evictions" }, { AnswerWords::tr("Evictions"), evictions } });
+}
+
 } // namespace
 
 QList<AnswerEntry> answerEntries(const AnswerReading& reading)
@@ -347,6 +357,8 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
             entries += *status;
     }
 
+    if (!reading.evictions.isEmpty())
+        addEvictionAnswer(entries, reading.evictions);
     for (qsizetype i = 0; i < reading.leftOut.size(); ++i) {
         entries.append({ AnswerRank::LeftOut, { .id = "left out " + QByteArray::number(i) },
             { AnswerWords::tr("Not listed"), capitalized(reading.leftOut.at(i)) + u'.' } });

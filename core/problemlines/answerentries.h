@@ -67,6 +67,7 @@ struct AnswerReading {
     bool mayBeWrongDatabase = false; ///< other databases have keys, and the user has not chosen the watched one
     bool isTracing = false;
     bool hidesNames = false; ///< of clients and servers
+    QString evictions {}; ///< Evictions::text() of the latest diagnosis
 };
 
 /// The worst entry comes first, and there is always one.

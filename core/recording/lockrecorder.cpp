@@ -71,7 +71,7 @@ Result<std::unique_ptr<LockRecorder>> LockRecorder::start(
 {
     std::unique_ptr<LockRecorder> recorder(new LockRecorder(options, std::move(told), clock));
     const Status opened = recorder->openFile();
-    if (!opened && !options.isPatient)
+    if (!opened && !options.isPatient && !isDiskFull(opened.error()))
         return fail(opened.error());
     recorder->tell(opened ? std::nullopt : std::optional(opened.error()));
     if (const Status started = recorder->m_thread.start([recorder = recorder.get()] { recorder->run(); }); !started)

@@ -40,7 +40,7 @@ struct RecorderStatus {
 class LockRecorder {
 public:
     /// `told`: called from the recorder's thread when isWriting or the error has changed. Errors: as
-    /// SegmentWriter::open and PlainThread::start.
+    /// SegmentWriter::open, except for a full disk, and PlainThread::start.
     [[nodiscard]] static Result<std::unique_ptr<LockRecorder>> start(
         const RecordingOptions& options, std::function<void()> told = {}, const Clock& clock = SystemClock::instance());
     ~LockRecorder(); ///< writes what is left

@@ -334,11 +334,16 @@ tl::unexpected<Error> SegmentWriter::fault(const QString& cause) const
     return fail(ErrorKind::Storage, RecordingText::tr("recording file %1: %2").arg(m_path, cause));
 }
 
+tl::unexpected<Error> SegmentWriter::systemFault(int errorNumber) const
+{
+    return fail(storageError(fault(qt_error_string(errorNumber)).value().detail, errorNumber));
+}
+
 Status SegmentWriter::openFile()
 {
     m_descriptor = ::open(QFile::encodeName(m_path).constData(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (m_descriptor < 0)
-        return fault(qt_error_string(errno));
+        return systemFault(errno);
     if (::flock(m_descriptor, LOCK_EX | LOCK_NB) == 0)
         return {};
     const QString holder = lockHolder(m_path);
@@ -352,7 +357,7 @@ Status SegmentWriter::takeOver(qint64 nowMs)
     QByteArray start(dataStart, '\0');
     const ssize_t size = ::pread(m_descriptor, start.data(), size_t(start.size()), 0);
     if (size < 0)
-        return fault(qt_error_string(errno));
+        return systemFault(errno);
     if (size == 0) {
         QByteArray header(magic);
         putFixed(header, version);
@@ -428,7 +433,7 @@ Status SegmentWriter::shrink()
         for (qint64 copied = 0; copied < segment.length; copied += pieceBytes) {
             QByteArray piece(std::min(pieceBytes, segment.length - copied), Qt::Uninitialized);
             if (::pread(m_descriptor, piece.data(), size_t(piece.size()), from + copied) != piece.size())
-                return fault(qt_error_string(errno));
+                return systemFault(errno);
             if (const Status written = smaller.writeAt(segment.offset + copied, piece); !written)
                 return written;
         }
@@ -437,7 +442,7 @@ Status SegmentWriter::shrink()
             return written;
     }
     if (std::rename(QFile::encodeName(smaller.m_path).constData(), QFile::encodeName(m_path).constData()) != 0)
-        return fault(qt_error_string(errno));
+        return systemFault(errno);
     std::swap(m_descriptor, smaller.m_descriptor);
     m_table = smaller.m_table;
     m_damagedPlaces.reset();
@@ -459,7 +464,7 @@ Status SegmentWriter::checkNotTruncated()
     const bool isHeaderLost = start.count('\0') == start.size()
         || (fileBytes() < headerBytes && QByteArrayView(magic).startsWith(QByteArrayView(start).first(size)));
     if (isHeaderLost && ::ftruncate(m_descriptor, 0) != 0)
-        return fault(qt_error_string(errno));
+        return systemFault(errno);
     return fault(RecordingText::tr("the file was truncated"));
 }
 
@@ -472,7 +477,7 @@ Status SegmentWriter::writeAt(qint64 offset, QByteArrayView bytes)
         if (written < 0 && errno == EINTR)
             continue;
         if (written <= 0)
-            return fault(qt_error_string(written == 0 ? ENOSPC : errno));
+            return systemFault(written == 0 ? ENOSPC : errno);
         bytes = bytes.sliced(written);
         offset += written;
         m_writtenEnd = std::max(m_writtenEnd, offset);

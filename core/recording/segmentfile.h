@@ -102,6 +102,7 @@ private:
     [[nodiscard]] Status dropOld(qint64 nowMs);
     [[nodiscard]] qint64 fileLimit() const;
     [[nodiscard]] tl::unexpected<Error> fault(const QString& cause) const;
+    [[nodiscard]] tl::unexpected<Error> systemFault(int errorNumber) const;
     [[nodiscard]] qint64 targetBytes() const;
 
     const QString m_path;

@@ -122,6 +122,7 @@ ServerFacts factsIn(QByteArrayView info)
     facts.memoryPolicy = infoField(info, "maxmemory_policy");
     facts.memoryLimitBytes = infoNumber(info, "maxmemory");
     facts.memoryUsedBytes = infoNumber(info, "used_memory");
+    facts.memoryUncountedBytes = infoNumber(info, "mem_not_counted_for_evict", 0);
     facts.evictedKeys = infoNumber(info, "evicted_keys");
     facts.clients = infoNumber(info, "connected_clients");
     facts.blockedClients = infoNumber(info, "blocked_clients");

@@ -30,6 +30,7 @@ struct ServerFacts {
     QByteArray memoryPolicy; ///< maxmemory-policy
     qint64 memoryLimitBytes = -1; ///< maxmemory; 0: none
     qint64 memoryUsedBytes = -1;
+    qint64 memoryUncountedBytes = 0; ///< the part of the used memory that does not count towards maxmemory
     qint64 evictedKeys = -1;
     qint64 clients = -1;
     qint64 blockedClients = -1;
@@ -53,6 +54,11 @@ struct ServerFacts {
     SteadyTime::duration roundTrip {}; ///< of a PING
     QList<Error> troubles; ///< that it tells of itself (servertroubles.h)
 
+    /// Whether the server makes room at its memory limit, instead of refusing writes.
+    [[nodiscard]] bool canEvict() const
+    {
+        return memoryLimitBytes > 0 && !memoryPolicy.isEmpty() && memoryPolicy != "noeviction";
+    }
     [[nodiscard]] ServerTraits traits() const { return ServerTraits::of(flavour, version, mode); }
 };
 

@@ -196,6 +196,8 @@ QByteArray incidentToJson(const Incident& incident)
         json.countField("unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
         json.field("traced", diagnosis.wasTraced);
         json.fieldOrNull("trace_refusal", incident.traceRefusal);
+        json.field("evicted_key_count", incident.evictions.keys());
+        json.field("vanished_lock_count", incident.evictions.locks());
         json.countField("duration_ms", diagnosis.duration.count());
         json.countField("traced_ms", diagnosis.tracedFor.count());
         writeCoverage(json, diagnosis.coverage);

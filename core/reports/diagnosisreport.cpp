@@ -223,13 +223,13 @@ QString observationLengthText(const ProblemReport& diagnosis)
 QString incidentHeadline(const Incident& incident, bool statesTotals)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    if (QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString(); !noMatch.isEmpty())
-        return noMatch;
-    const QString summary = answerText(diagnosis, incident.slowdowns.value(0));
-    if (answerOf(diagnosis) == Answer::NothingSeen)
-        return summary;
+    const QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString();
+    QStringList sentences { noMatch.isEmpty() ? answerText(diagnosis, incident.slowdowns.value(0)) : noMatch };
+    if (const QString evictions = incident.evictions.text(); !evictions.isEmpty())
+        sentences += evictions;
+    if (!noMatch.isEmpty() || answerOf(diagnosis) == Answer::NothingSeen)
+        return sentences.join(u' ');
 
-    QStringList sentences { summary };
     const bool isCountInDoubt = diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode)
         || diagnosis.coverage.has(BlindSpot::Kind::UnreadableKeys);
     if (statesTotals || isCountInDoubt)

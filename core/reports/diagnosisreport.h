@@ -5,6 +5,7 @@
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
 #include "problems/recordedincident.h"
+#include "reports/facts/evictions.h"
 #include "reports/facts/factsheet.h"
 #include "reports/incidentnote.h"
 #include "reports/textreader.h"
@@ -29,6 +30,7 @@ struct Incident {
     QList<FactSheet> facts {}; ///< from factSheetsOf()
     QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
     quint64 nonLocks = 0; ///< see WatchStatus
+    Evictions evictions {}; ///< during the observation
 };
 
 /// Adds what the watch has left out on purpose: other databases, and matching keys that are not locks. Only reports say

@@ -457,6 +457,8 @@ void NodeWatcher::markChanges(UniqueFunction<void(Status)> handler)
 
 void NodeWatcher::markReplies(UniqueFunction<void(Status)> handler)
 {
+    if (m_roleCheck.facts().canEvict())
+        m_roleCheck.ask();
     m_connection.send({ "PING" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
         handler(reply ? Status() : fail(reply.error()));
     });
@@ -635,8 +637,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
     status.identity = observedServer(facts);
-    status.errors
-        = { facts.uptimeSeconds, facts.errorReplies, facts.scripts + facts.evictedScripts, facts.evictedKeys };
+    status.errors = m_roleCheck.errorCounts();
     status.clockOffset = m_verifier.queue().serverClock().offset();
     status.roundTrip = m_roundTrip;
     status.fingerprints = m_served.fingerprints;
@@ -655,6 +656,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.unreadQueues = m_jobQueues.unreadQueues();
     status.partlyReadQueues = m_jobQueues.partlyReadQueues();
     status.unreadable = m_tracker.unreadable().count();
+    status.hasUnreadableLock = m_tracker.hasUnreadableLock();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();
     status.refusal = m_tracker.refusal();
@@ -779,6 +781,7 @@ void NodeWatcher::pulse()
     }
     m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
+    m_feed.takeFacts(m_roleCheck.facts());
     noteSilence();
     if (std::ranges::any_of(m_roleCheck.facts().troubles, preventsRenewals))
         m_tracker.noteInterruption();
@@ -797,7 +800,10 @@ void NodeWatcher::pulse()
     const bool isCheck = ++m_pulses % pulsesPerCheck == 0;
     // The answer names all databases. They take turns: what one of them is told of the server is told for all.
     const bool isOurTurn = isCheck && (m_pulses / pulsesPerCheck + m_connection.spec().database) % m_rarity == 0;
-    if (isOurTurn)
+    // A diagnosis reports the evictions between its start and its end, so their count must be recent.
+    const bool countsEvictions
+        = m_roleCheck.facts().canEvict() && (m_pulses + m_connection.spec().database) % m_rarity == 0;
+    if (isOurTurn || countsEvictions)
         m_roleCheck.ask();
     m_verifier.lossCheck().pulse(isOurTurn && m_tracker.store().size() > 0);
     if (isCheck) {

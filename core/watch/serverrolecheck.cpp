@@ -50,6 +50,7 @@ void ServerRoleCheck::begin(const ServerFacts& facts)
 {
     m_isOn = true;
     m_isDemoted = false;
+    countEvictions(facts);
     m_facts = facts;
     m_isInfoRefused = facts.role.isEmpty();
     noteDatabases();
@@ -71,6 +72,21 @@ void ServerRoleCheck::compareWithLast(const QByteArray& runId)
     expectLoss(LossCause::Restart);
     // A restart closes every connection, and a working holder may not reconnect until its next command.
     m_tracker.forgetHolderLinks();
+}
+
+void ServerRoleCheck::countEvictions(const ServerFacts& facts)
+{
+    if (m_facts.evictedKeys < 0 || facts.evictedKeys < 0 || facts.runId != m_facts.runId)
+        return;
+
+    const bool wasReset = facts.evictedKeys < m_facts.evictedKeys; // CONFIG RESETSTAT
+    m_evictions += facts.evictedKeys - (wasReset ? 0 : m_facts.evictedKeys);
+}
+
+ErrorCounts ServerRoleCheck::errorCounts() const
+{
+    return { m_facts.uptimeSeconds, m_facts.errorReplies, m_facts.scripts + m_facts.evictedScripts, m_facts.evictedKeys,
+        m_evictions, m_facts.canEvict() };
 }
 
 void ServerRoleCheck::noteDatabases()
@@ -147,12 +163,14 @@ bool ServerRoleCheck::take(const ServerFacts& facts)
         m_isDemoted = true;
         expectLoss(LossCause::Failover);
     }
+    const qint64 evictionsBefore = m_evictions;
+    countEvictions(facts);
     const ServerFacts before = m_facts;
     if (!facts.infoRefusal)
         m_facts = facts;
     m_facts.troubles = facts.troubles; // where INFO is forbidden meanwhile, the greeting has told them
     noteDatabases();
-    return before.troubles != m_facts.troubles || before.role != m_facts.role;
+    return before.troubles != m_facts.troubles || before.role != m_facts.role || evictionsBefore != m_evictions;
 }
 
 QList<Error> ServerRoleCheck::troubles() const

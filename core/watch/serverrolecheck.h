@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/status/watchstatus.h"
 #include "redis/link/connection.h"
 #include "redis/serverfacts.h"
 #include "watch/state/locktracker.h"
@@ -34,6 +35,8 @@ public:
     [[nodiscard]] bool isDemoted() const { return m_isDemoted; }
     /// As of the last answer, also after the link's end.
     [[nodiscard]] const ServerFacts& facts() const { return m_facts; }
+    /// The counters of facts().
+    [[nodiscard]] ErrorCounts errorCounts() const;
     /// The worst first.
     [[nodiscard]] QList<Error> troubles() const;
 
@@ -44,6 +47,7 @@ private:
     void compareWithLast(const QByteArray& runId);
     [[nodiscard]] bool take(const ServerFacts& facts);
     void expectLoss(LossCause cause);
+    void countEvictions(const ServerFacts& facts);
     void noteDatabases();
     void askForCluster();
     void lookForOthers();
@@ -52,6 +56,7 @@ private:
     const Clock& m_clock;
     LockTracker& m_tracker;
     ServerFacts m_facts;
+    qint64 m_evictions = 0; ///< since the first INFO reply
     QByteArray m_runId; ///< the last that was told
     bool m_isInfoRefused = false;
     bool m_isWholeCluster = false; ///< one node, and all slots

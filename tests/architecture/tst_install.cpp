@@ -28,6 +28,7 @@ private Q_SLOTS:
     void programsAreFoundUnderAnyFolder();
     void theServicesAreConfined_data();
     void theServicesAreConfined();
+    void theUserServiceNeedsNoUserNamespace();
     void theServiceHasAStaticGroup();
     void theCliRuns();
     void theCliHasAllItNeeds();
@@ -187,9 +188,10 @@ void InstallTest::programsAreFoundUnderAnyFolder()
 void InstallTest::theServicesAreConfined_data()
 {
     QTest::addColumn<QString>("unit");
-    for (const char* unit :
-        { "lib/systemd/system/lockscope-record@.service", "lib/systemd/user/lockscope-record.service" })
-        QTest::newRow(unit) << QString::fromLatin1(unit);
+    QTest::addColumn<int>("mostExposure"); // ten times as systemd shows it
+    QTest::newRow("system") << QStringLiteral("lib/systemd/system/lockscope-record@.service") << 20;
+    // systemd-analyze rates this unit as if it ran as root, with all capabilities.
+    QTest::newRow("user") << QStringLiteral("lib/systemd/user/lockscope-record.service") << 65;
 }
 
 void InstallTest::theServicesAreConfined()
@@ -198,11 +200,23 @@ void InstallTest::theServicesAreConfined()
     const QString analyze = QStandardPaths::findExecutable(QStringLiteral("systemd-analyze"));
     if (analyze.isEmpty())
         QSKIP("the package systemd is not installed");
-    // The most exposure that is borne, ten times as systemd shows it.
+    QFETCH(int, mostExposure);
     const Ended judged = run(analyze,
-        { QStringLiteral("security"), QStringLiteral("--offline=yes"), QStringLiteral("--threshold=20"),
-            QStringLiteral("--no-pager"), m_prefix.filePath(unit) });
+        { QStringLiteral("security"), QStringLiteral("--offline=yes"),
+            QStringLiteral("--threshold=%1").arg(mostExposure), QStringLiteral("--no-pager"),
+            m_prefix.filePath(unit) });
     QVERIFY2(judged.status == 0, qPrintable(judged.output));
+}
+
+/// In a user namespace, root's files belong to nobody, and ssh rejects its system configuration.
+void InstallTest::theUserServiceNeedsNoUserNamespace()
+{
+    QFile file(installed("lib/systemd/user/lockscope-record.service"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    static const QRegularExpression setting(
+        QStringLiteral("^(Private|Protect|ProcSubset|Capability|Ambient|Bind|Temporary|Root|\\w+Paths)\\w*="),
+        QRegularExpression::MultilineOption);
+    QCOMPARE(setting.match(QString::fromUtf8(file.readAll())).captured(), QString());
 }
 
 void InstallTest::theServiceHasAStaticGroup()

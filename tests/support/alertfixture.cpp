@@ -54,12 +54,17 @@ bool AlertFixture::isQuiet()
     return result.status == 0 && result.out.isEmpty();
 }
 
-QStringList AlertFixture::firingKeys(const char* rule) const
+QList<QJsonObject> AlertFixture::messages() const
 {
     QFile file(m_cli.path(QStringLiteral("told")));
     const CliResult log { 0, file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray(), {} };
+    return log.lines();
+}
+
+QStringList AlertFixture::firingKeys(const char* rule) const
+{
     QStringList keys;
-    for (const QJsonObject& alert : log.lines()) {
+    for (const QJsonObject& alert : messages()) {
         if (alert.value(u"rule") == QLatin1StringView(rule) && alert.value(u"state") == QLatin1StringView("firing"))
             keys += alert.value(u"keys").toVariant().toStringList();
     }

@@ -24,6 +24,8 @@ public:
     [[nodiscard]] QList<QJsonObject> alerts();
     /// The rules are being evaluated, and there is no alert.
     [[nodiscard]] bool isQuiet();
+    /// All messages that the hook has received, oldest first.
+    [[nodiscard]] QList<QJsonObject> messages() const;
     /// The keys of all firing messages of this rule that the hook has received, sorted.
     [[nodiscard]] QStringList firingKeys(const char* rule) const;
 

@@ -41,7 +41,7 @@ constexpr int ruleLineRole = Qt::UserRole + 1;
 QStringList ruleErrorMessages(const AlertFileContents& contents)
 {
     QStringList messages;
-    for (const AlertFileFault& fault : contents.faults + contents.filterErrors)
+    for (const AlertFileFault& fault : contents.faults)
         messages += fault.message;
     return messages;
 }
@@ -194,7 +194,7 @@ void AlertRulesDialog::check()
         item->setData(ruleLineRole, fault.line);
         item->setToolTip(plainTip(item->text()));
     };
-    for (const AlertFileFault& fault : contents.faults + contents.filterErrors) {
+    for (const AlertFileFault& fault : contents.faults) {
         add(fault, QStringLiteral("danger"));
         marks.append({ fault.line, fault.message });
     }

@@ -125,7 +125,8 @@ void MonitorControl::refreshAnswer()
         .leftOut = omissionRemarks(session.status()),
         .mayBeWrongDatabase = otherDatabasesSpot(session.status()) && !m_choice.hasChosenDatabase(),
         .isTracing = trace.flow().step() == TraceFlow::Step::Running,
-        .hidesNames = Presentation::isOn() }));
+        .hidesNames = Presentation::isOn(),
+        .evictions = trace.problems().evictions().text() }));
 }
 
 void MonitorControl::followTrace()

@@ -158,8 +158,7 @@ Result<int> AlertsCommand::checkRules(Session& session) const
     if (!contents)
         return fail(contents.error());
     const QString path = rulesFile(m_rulesFile);
-    const QList<AlertFileFault> errors
-        = contents->faults + contents->filterErrors + missingHookPrograms(contents->hooks);
+    const QList<AlertFileFault> errors = contents->faults + missingHookPrograms(contents->hooks);
     for (const AlertFileFault& fault : errors + contents->doubts)
         session.complain(faultText(fault, path));
     if (!errors.isEmpty())
@@ -175,7 +174,7 @@ Result<int> AlertsCommand::testHook(Session& session) const
     const Result<AlertFileContents> contents = readRules();
     if (!contents)
         return fail(contents.error());
-    if (!contents->faults.isEmpty())
+    if (!contents->isUsable)
         return fail(ErrorKind::Usage, faultText(contents->faults.first(), rulesFile(m_rulesFile)));
     if (contents->hooks.isEmpty())
         return usage(Cli::tr("no hooks are defined in %1").arg(rulesFile(m_rulesFile)));
@@ -244,8 +243,6 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         return fail(contents.error());
     if (!contents->faults.isEmpty())
         return fail(ErrorKind::Usage, faultText(contents->faults.first(), rulesFile(m_rulesFile)));
-    for (const AlertFileFault& error : contents->filterErrors)
-        session.complain(faultText(error, rulesFile(m_rulesFile)));
     Result<Recording> recording = openRecording(session, m_recording, m_since, m_until);
     if (!recording)
         return fail(recording.error());

@@ -69,17 +69,6 @@ AlertSetting alertSetting(const Invocation& invocation)
     return setting;
 }
 
-QStringList ruleFilterErrors(const QString& path)
-{
-    QStringList errors;
-    if (!QFileInfo(path).isFile())
-        return errors;
-    const QByteArray written = readAlertFile(path).value_or(std::nullopt).value_or(QByteArray());
-    for (const AlertFileFault& error : parseAlertFile(written).filterErrors)
-        errors += faultText(error, path);
-    return errors;
-}
-
 QByteArray noticeOutput(const Notice& notice, bool json)
 {
     if (json)

@@ -16,8 +16,6 @@ namespace lockscope::cli {
 [[nodiscard]] AlertFiles alertFiles(const Invocation& invocation);
 /// How notices name these servers, and the commands in them reach them.
 [[nodiscard]] AlertSetting alertSetting(const Invocation& invocation);
-/// The errors in this rules file that do not keep it from loading (AlertFileContents::filterErrors), one per entry.
-[[nodiscard]] QStringList ruleFilterErrors(const QString& path);
 
 /// A notice as it goes to standard output, with a line end.
 [[nodiscard]] QByteArray noticeOutput(const Notice& notice, bool json);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/faultyholds.h"
 #include "assessment/advice/tracerefusal.h"
+#include "assessment/inconclusive.h"
 #include "assessment/observation.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
@@ -30,7 +31,6 @@ namespace lockscope::cli {
 namespace {
 
 constexpr int diagnoseUnreachableStatus = 3;
-constexpr int diagnoseFindingsStatus = 5;
 
 /// Runs the event loop until `isDone` returns true, the time is over, or a signal arrives.
 void observeUntil(Session& session, Milliseconds limit, const std::function<bool()>& isDone)
@@ -107,6 +107,7 @@ private:
     [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, LiveView& view);
     [[nodiscard]] Result<int> present(
         Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing, DiagnosisSearch& search) const;
+    [[nodiscard]] QString whyUnchecked(const DiagnosisFeed& run, const ProblemReport& diagnosis) const;
 
     TraceRequest m_request;
     Milliseconds m_limit { 0 }; // 0 until check() has chosen the default
@@ -145,8 +146,7 @@ DiagnoseCommand::DiagnoseCommand()
     add({ "out", "FILE",
         Cli::tr("also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if any finding has warning or critical severity"),
-        flag(m_failsOnFindings) });
+    add(failOnFindingsOption(m_failsOnFindings));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));
@@ -261,6 +261,9 @@ Result<int> DiagnoseCommand::run(Session& session)
     names.complete(session.await(session.deployment().hostNames(), 5s).value_or(HostNames()));
     session.deployment().useHostNames(names);
     briefing.update();
+    // The last evictions, which the trace may have caused, must not go unnoticed.
+    if (run.canEvict())
+        std::ignore = session.await(session.deployment().catchUp(), 2s);
     // Without a snapshot, the deltas still give a result, and its coverage says what is missing.
     if (const Result<LockSnapshot> last = session.await(session.deployment().completeSnapshot(), 1s, false))
         run.period().take(*last);
@@ -284,6 +287,7 @@ Result<int> DiagnoseCommand::present(
     incident.target.isTraceRefused = m_isTraceRefused;
     incident.traceRefusal = m_traceRefusal;
     incident.answer = answer;
+    incident.evictions = run.evictions();
     addOmissions(incident, run.period().locks().status());
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
@@ -315,7 +319,21 @@ Result<int> DiagnoseCommand::present(
     const auto isRememberedPast = [](const Problem& problem) { return problem.remembered && problem.hasEnded(); };
     if (std::ranges::all_of(counted.problems, isRememberedPast) && !run.isReachable())
         return session.exitStatus(diagnoseUnreachableStatus);
-    return session.exitStatus(m_failsOnFindings && briefing.hasFindings(counted) ? diagnoseFindingsStatus : 0);
+    return m_failsOnFindings ? checkStatus(session, briefing.hasFindings(counted), whyUnchecked(run, diagnosis))
+                             : session.exitStatus(0);
+}
+
+QString DiagnoseCommand::whyUnchecked(const DiagnosisFeed& run, const ProblemReport& diagnosis) const
+{
+    // A trace that lost its connection before MONITOR started has no report.
+    if (!m_isTraceRefused && !m_traceRefusal.isEmpty())
+        return m_traceRefusal;
+
+    Coverage coverage = diagnosis.coverage;
+    const WatchStatus& status = run.period().locks().status();
+    if (m_query && status.unreadableKeys.contains(m_query->text()))
+        coverage.add(unreadableKeysSpot(status.unreadable, true));
+    return whyInconclusive(coverage, run.period().trace());
 }
 
 } // namespace

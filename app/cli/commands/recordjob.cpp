@@ -39,6 +39,8 @@ Status RecordJob::attach(LiveDeployment& deployment)
     options.consumer = [this](const LockDelta& delta) {
         followLinks(delta.status);
         reportBlindSpots(delta.status);
+        if (const QString text = m_lowMemory.take(delta.status); !text.isEmpty())
+            complain(text);
         QList<ServerIdentity> servers;
         for (const NodeStatus& node : delta.status.nodes) {
             if (node.isMember && node.isUp())
@@ -98,7 +100,7 @@ void RecordJob::detach()
 /// Alerts go to standard output as well as to the hooks.
 void RecordJob::reportAlerts(AlertKeeper& alerts)
 {
-    for (const QString& fault : alerts.faults() + ruleFilterErrors(m_plan.rulesFile))
+    for (const QString& fault : alerts.faults())
         complain(fault);
     for (const AlertFileFault& missing : missingHookPrograms(alerts.hooks()))
         complain(faultText(missing, m_plan.rulesFile));

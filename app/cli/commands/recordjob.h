@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/session/lowmemorynote.h"
 #include "cli/session/session.h"
 #include "deployment/watchsession.h"
 #include "sharing/sharedknowledge.h"
@@ -72,6 +73,7 @@ private:
     QSet<qsizetype> m_lostNodes; ///< indices into WatchStatus::nodes
     QList<BlindSpot::Kind> m_reportedSpots; ///< each kind is reported once
     QList<ServerIdentity> m_servers; ///< the reachable ones, or the last that were
+    LowMemoryNote m_lowMemory;
     bool m_wasReady = false;
 };
 

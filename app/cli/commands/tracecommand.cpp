@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/inconclusive.h"
 #include "assessment/traceproblems.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
@@ -25,7 +26,6 @@ namespace lockscope::cli {
 namespace {
 
 constexpr int traceRefusedStatus = 3;
-constexpr int traceFindingsStatus = 5;
 /// The scan only adds the locks that no client uses during the trace, so it must not delay the trace for long.
 constexpr Milliseconds longestScanBeforeTrace { 3000 };
 
@@ -141,8 +141,7 @@ TraceCommand::TraceCommand()
         text(m_names) });
     add({ "out", "FILE", Cli::tr("also save the report to this file (HTML if the name ends in .html, otherwise JSON)"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if any finding has warning or critical severity"),
-        flag(m_failsOnFindings) });
+    add(failOnFindingsOption(m_failsOnFindings));
     add(databasesOption(invocation()));
     add(reasonOption(invocation()));
 }
@@ -313,7 +312,8 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
     if (invocation().json || invocation().quiet || invocation().verbose)
         session.noteCoverage(report.coverage);
     const bool hasWarnings = report.hasWarnings() || further.hasWarnings();
-    return session.exitStatus(m_failsOnFindings && hasWarnings ? traceFindingsStatus : 0);
+    return m_failsOnFindings ? checkStatus(session, hasWarnings, whyInconclusive(report.coverage, &report))
+                             : session.exitStatus(0);
 }
 
 } // namespace

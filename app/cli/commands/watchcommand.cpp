@@ -8,6 +8,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/eventfilter.h"
 #include "cli/options/commandtarget.h"
+#include "cli/session/lowmemorynote.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -150,6 +151,7 @@ private:
     bool m_wasReady = false;
     bool m_wasSilent = false;
     std::optional<ListenMode> m_saidListening;
+    LowMemoryNote m_lowMemory;
     QString m_saidScan;
     QStringList m_saidOmissions;
     bool m_saidSampling = false;
@@ -274,10 +276,12 @@ void Watch::look(const WatchStatus& status)
     lookAtScan(status);
     lookAtOmissions(status);
     lookAtTroubles(status);
+    if (const QString note = m_lowMemory.take(status); !note.isEmpty() && !m_onScreen)
+        m_session.complain(note);
     // Until a pass begins, and after a lost connection until the gap is closed, another way may still be tried.
     const bool isSettled = status.completeness.pass > 0 && status.link == LinkState::Ready && !status.gapOpen
         && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling);
-    if (!isSettled || m_saidListening == status.listening)
+    if (!isSettled || status.unsafeBufferBytes || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;
     if (!m_onScreen)

@@ -92,6 +92,25 @@ Result<bool> askForTrace(Session& session, const TraceRequest& request, LiveView
     return hasConsent;
 }
 
+Option failOnFindingsOption(bool& isSet)
+{
+    return { "fail-on-findings", "",
+        Cli::tr("exit with code 5 if any finding has warning or critical severity, or else with code 1 if the trace "
+                "broke off or a master or a lock could not be read"),
+        flag(isSet) };
+}
+
+int checkStatus(Session& session, bool hasFindings, const QString& whyInconclusive)
+{
+    constexpr int inconclusiveStatus = 1;
+    constexpr int findingsStatus = 5;
+    if (hasFindings || whyInconclusive.isEmpty() || session.interrupted())
+        return session.exitStatus(hasFindings ? findingsStatus : 0);
+
+    session.complain(Cli::tr("the check is inconclusive: %1").arg(whyInconclusive));
+    return inconclusiveStatus;
+}
+
 bool isUnsafeTrace(const Error& error) { return error.kind == ErrorKind::Busy && error.serverCode.isEmpty(); }
 
 Result<TraceReport> runTrace(Session& session, const TraceRequest& request)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/options/option.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/evidence/tracerequest.h"
 
@@ -28,5 +29,10 @@ class Session;
 /// Runs MONITOR until the trace ends. A signal ends it early with the results so far; Ctrl+Z disconnects MONITOR before
 /// the process stops. Errors: as Deployment::trace().
 [[nodiscard]] Result<TraceReport> runTrace(Session& session, const TraceRequest& request);
+
+/// `--fail-on-findings` of `trace` and `diagnose`. `isSet` outlives the option.
+[[nodiscard]] Option failOnFindingsOption(bool& isSet);
+/// The exit code under that option. Prints `whyInconclusive` if that decides the code.
+[[nodiscard]] int checkStatus(Session& session, bool hasFindings, const QString& whyInconclusive);
 
 } // namespace lockscope::cli

@@ -12,6 +12,7 @@
 #include <array>
 #include <cerrno>
 #include <climits>
+#include <csignal>
 #include <cstdio>
 #include <cstring>
 
@@ -118,7 +119,25 @@ int ownStream(const struct stat& file)
     return -1;
 }
 
+/// Whether the process that wrote the lock file ran on this host, and has ended.
+bool isLockAbandoned(const QLockFile& lock)
+{
+    qint64 process = 0;
+    QString host;
+    QString program;
+    return lock.getLockInfo(&process, &host, &program) && host == QSysInfo::machineHostName()
+        && ::kill(pid_t(process), 0) != 0 && errno == ESRCH;
+}
+
 } // namespace
+
+Error storageError(const QString& detail, int errorNumber)
+{
+    Error error = makeError(ErrorKind::Storage, detail);
+    if (errorNumber == ENOSPC || errorNumber == EDQUOT || errorNumber == EFBIG)
+        error.specialCase = ErrorCase::DiskFull;
+    return error;
+}
 
 bool isOwnStream(const QString& path)
 {
@@ -216,7 +235,7 @@ Status SaveFile::bringToDisk()
         giveUp(errno);
     if (m_cause.isEmpty() && ::close(std::exchange(m_descriptor, -1)) != 0 && errno != EINTR)
         giveUp(errno);
-    return m_cause.isEmpty() ? Status() : fail(ErrorKind::Storage, m_path + QStringLiteral(": ") + m_cause);
+    return m_cause.isEmpty() ? Status() : fail(storageError(m_path + QStringLiteral(": ") + m_cause, m_errorNumber));
 }
 
 Status SaveFile::commit()
@@ -225,7 +244,7 @@ Status SaveFile::commit()
         return brought;
     if (::rename(m_beside.constData(), m_target.constData()) != 0) {
         giveUp(errno);
-        return fail(ErrorKind::Storage, m_path + QStringLiteral(": ") + m_cause);
+        return fail(storageError(m_path + QStringLiteral(": ") + m_cause, m_errorNumber));
     }
     m_beside.clear();
     // The new name outlives a power cut as well; where the folder cannot be asked for that, the file is whole anyway.
@@ -238,6 +257,7 @@ Status SaveFile::commit()
 
 void SaveFile::giveUp(int errorNumber)
 {
+    m_errorNumber = errorNumber;
     m_cause = causeText(errorNumber, m_target);
     discard();
 }
@@ -279,7 +299,9 @@ Status makeFolderOf(const QString& path)
         struct stat found { };
         if (::stat(part.constData(), &found) == 0 || ::mkdir(part.constData(), 0700) == 0 || errno == EEXIST)
             continue;
-        return fail(ErrorKind::Storage, QFile::decodeName(part) + QStringLiteral(": ") + causeText(errno, part));
+        const int errorNumber = errno;
+        return fail(
+            storageError(QFile::decodeName(part) + QStringLiteral(": ") + causeText(errorNumber, part), errorNumber));
     }
     return {};
 }
@@ -294,6 +316,11 @@ Status FileLock::take(std::chrono::milliseconds patience)
 {
     if (m_lock.tryLock(int(patience.count())))
         return {};
+
+    // QLockFile needs a second lock file to remove the one of a killed process. It never removes one that is in use.
+    if (isTakenElsewhere() && isLockAbandoned(m_lock) && m_lock.removeStaleLockFile() && m_lock.tryLock(0))
+        return {};
+
     qint64 process = 0;
     QString host;
     QString program;

@@ -41,7 +41,13 @@ private:
     QByteArray m_buffer;
     int m_descriptor = -1;
     QString m_cause; ///< of the first failure
+    int m_errorNumber = 0;
 };
+
+/// An error of the kind Storage for a system call that has failed with this `errno`.
+[[nodiscard]] Error storageError(const QString& detail, int errorNumber);
+/// Whether the write may succeed once there is room.
+[[nodiscard]] inline bool isDiskFull(const Error& error) { return error.specialCase == ErrorCase::DiskFull; }
 
 /// All at once. Errors: as SaveFile::commit().
 [[nodiscard]] Status saveFile(const QString& path, const QByteArray& bytes);

@@ -125,9 +125,10 @@ void Coverage::add(const BlindSpot& spot)
     const auto known = std::ranges::find_if(
         m_spots, [&spot](const BlindSpot& other) { return other.kind == spot.kind && other.message == spot.message; });
     if (known == m_spots.end())
-        m_spots.append(spot);
-    else
-        known->couldChangeAnswer = known->couldChangeAnswer || spot.couldChangeAnswer;
+        return m_spots.append(spot);
+
+    known->couldChangeAnswer = known->couldChangeAnswer || spot.couldChangeAnswer;
+    known->hidesLock = known->hidesLock || spot.hidesLock;
 }
 
 void Coverage::merge(const Coverage& other)
@@ -175,7 +176,7 @@ Coverage coverageOf(const WatchStatus& status)
     if ((!status.completeness.complete || status.gapOpen) && coverage.isComplete())
         coverage.add(unfinishedScanSpot(status));
     if (status.unreadable > 0)
-        coverage.add(unreadableKeysSpot(status.unreadable));
+        coverage.add(unreadableKeysSpot(status.unreadable, status.hasUnreadableLock));
     if (!status.databasesLeftOut.isEmpty())
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
             QCoreApplication::translate("lockscope::Coverage", "%n non-empty databases were not scanned", nullptr,
@@ -222,11 +223,12 @@ BlindSpot sampledKeysSpot(quint64 keys)
         false };
 }
 
-BlindSpot unreadableKeysSpot(quint64 keys)
+BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock)
 {
     return { BlindSpot::Kind::UnreadableKeys,
-        QCoreApplication::translate("lockscope::Coverage", "%n keys could not be read; some of them may be locks",
-            nullptr, pluralCount(keys)) };
+        QCoreApplication::translate(
+            "lockscope::Coverage", "%n keys could not be read; some of them may be locks", nullptr, pluralCount(keys)),
+        true, hidesLock };
 }
 
 BlindSpot unreachableNodeSpot(const QString& node)

@@ -42,6 +42,7 @@ struct BlindSpot {
     /// False for a limit that is only disclosed, such as sampled cache keys. If true, the result is incomplete, and
     /// the message is printed even with `--quiet`.
     bool couldChangeAnswer = true;
+    bool hidesLock = false; ///< UnreadableKeys: one of the keys counts as a lock; not stored
 
     friend bool operator==(const BlindSpot&, const BlindSpot&) = default;
 };
@@ -92,7 +93,7 @@ void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);
 
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);
-[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys);
+[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock = false);
 [[nodiscard]] BlindSpot unreachableNodeSpot(const QString& node);
 
 } // namespace lockscope

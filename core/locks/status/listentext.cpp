@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/text/datasize.h"
 #include "base/text/programtext.h"
 
 #include <QCoreApplication>
@@ -87,8 +88,37 @@ QString listenText(const WatchStatus& status)
     return {};
 }
 
+QString lowMemoryText(const WatchStatus& status)
+{
+    if (!status.unsafeBufferBytes)
+        return {};
+
+    QStringList names;
+    for (const NodeStatus& node : status.nodes) {
+        if (node.isMember && node.unsafeBufferBytes)
+            names += node.name;
+    }
+    const QString servers = names.join(QStringLiteral(", "));
+    const QString reason = *status.unsafeBufferBytes == 0
+        ? QCoreApplication::translate("lockscope::Listening",
+            "Lockscope is polling %1, because subscribers have no buffer limit there (client-output-buffer-limit "
+            "pubsub), and a stalled subscription could fill the memory.")
+              .arg(servers)
+        : QCoreApplication::translate("lockscope::Listening",
+            "Lockscope is polling %1, because less memory is free there than a stalled subscription could use (%2).")
+              .arg(servers, dataSizeText(*status.unsafeBufferBytes));
+    return reason + u' '
+        + textForProgram(QCoreApplication::translate("lockscope::Listening",
+                             "Briefly held locks may be missed. To subscribe anyway, use --listen notifications or "
+                             "--listen tracking."),
+            QCoreApplication::translate(
+                "lockscope::Listening", "To subscribe anyway, choose the change detection method of the connection."));
+}
+
 QString listenReason(const WatchStatus& status)
 {
+    if (status.unsafeBufferBytes)
+        return lowMemoryText(status);
     if (status.listening == ListenMode::None || status.listening == ListenMode::Notifications)
         return {};
     const bool polling = status.listening == ListenMode::Polling;

@@ -10,6 +10,8 @@ namespace lockscope {
 [[nodiscard]] QString listenText(const WatchStatus& status);
 /// Why it is this way and no other; empty for notifications, which need no excuse.
 [[nodiscard]] QString listenReason(const WatchStatus& status);
+/// Names the servers that are polled for lack of memory, and says what to do; empty if there are none.
+[[nodiscard]] QString lowMemoryText(const WatchStatus& status);
 /// Each blind spot of the present way as a sentence.
 [[nodiscard]] QStringList blindSpotTexts(const WatchStatus& status);
 

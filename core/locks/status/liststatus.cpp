@@ -66,6 +66,10 @@ ListStatus listStatusAfterScan(const WatchStatus& status)
             status.sampledOut > 0 ? ListStatusText::tr("Live · similar keys sampled") : ListStatusText::tr("Live") };
     }
 
+    if (status.unsafeBufferBytes) {
+        return { ListStatus::Gap::Polling,
+            ListStatusText::tr("Polling to protect the server's memory: short holds may be missed") };
+    }
     if (status.pollInterval.count() <= 0)
         return { ListStatus::Gap::Polling, ListStatusText::tr("Polling: short holds may be missed") };
     return { ListStatus::Gap::Polling,

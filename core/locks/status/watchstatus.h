@@ -107,6 +107,8 @@ struct ErrorCounts {
     QMap<QByteArray, qint64> byCode {}; ///< since the server started, for the codes that make lock commands fail
     qint64 scripts = -1; ///< that the server has cached or evicted; -1: unknown
     qint64 evictedKeys = -1; ///< since the server started; -1: unknown
+    qint64 evictedWhileWatched = 0; ///< keys, since the watch of this server began
+    bool canEvict = false; ///< ServerFacts::canEvict()
 };
 
 /// What is told of one server, and of several as their sum.
@@ -120,10 +122,13 @@ struct ServerStatus {
     QList<Error> troubles;
     ErrorCounts errors; ///< of one server
     ListenMode listening = ListenMode::None;
+    /// Set while the watch polls because the server has no memory for a subscriber's buffer: its limit, or 0 for none.
+    std::optional<qint64> unsafeBufferBytes;
     NotificationSetting notifications = NotificationSetting::Unknown;
     Completeness completeness;
     ScanSource scan; ///< of several servers the one that is worst off
     quint64 unreadable = 0; ///< keys whose value or lease this user may not read
+    bool hasUnreadableLock = false; ///< one of them is named, marked or declared as a lock, or was listed as one
     quint64 sampledOut = 0; ///< keys that were not read because a sample of their group held no lock
     bool gapOpen = false;
     qint64 gapSinceMs = 0; ///< wall clock

@@ -828,7 +828,7 @@ Coverage NodeTrace::coverage() const
         return entry.second.isUnreadable && (entry.second.isPinned || entry.second.isLock());
     });
     if (unreadable > 0)
-        coverage.add(unreadableKeysSpot(quint64(unreadable)));
+        coverage.add(unreadableKeysSpot(quint64(unreadable), true));
     return coverage;
 }
 

@@ -5,7 +5,8 @@
 #include "base/logging.h"
 
 // The feed prefers keyspace notifications, then broadcast CLIENT TRACKING, then polling. If CONFIG is not readable, it
-// uses both notifications and tracking until a notification arrives.
+// uses both notifications and tracking until a notification arrives. It polls while the server has no memory for a
+// stalled subscription.
 // - Only a notification says whether a lock was released, expired or evicted. Every subscribed pattern slows every
 //   write, so keyevent channels are preferred unless there are only one or two key patterns.
 // - Tracking costs the server less and needs no configuration. It reports neither the database nor the event, so each
@@ -19,6 +20,7 @@ ChangeFeed::ChangeFeed(Connection& connection, const std::shared_ptr<const Comma
     : m_options(std::move(hearing))
     , m_handler(std::move(handler))
     , m_setup(connection, m_options.classes, m_options.globs, m_options.enableNotifications, [this] { update(); })
+    , m_room(connection, [this] { update(); })
     , m_keyspaceListener(
           connection.spec(), gate, options, m_options.globs, [this](const KeyEvent& event) { hear(event); })
     , m_trackingListener(
@@ -55,13 +57,22 @@ void ChangeFeed::begin(const ServerFacts& facts)
         m_notifications.denied.reset();
         m_tracking.denied.reset();
     }
+    if (m_options.choice == ListenChoice::Auto)
+        m_room.begin(facts);
     if (needsConfig(m_options.choice))
         m_setup.begin(facts.configReadable, facts.notifyFlags);
     update();
 }
 
+void ChangeFeed::takeFacts(const ServerFacts& facts)
+{
+    if (m_options.choice == ListenChoice::Auto)
+        m_room.take(facts);
+}
+
 void ChangeFeed::recheck()
 {
+    m_room.recheck();
     if (needsConfig(m_options.choice))
         m_setup.recheck();
 
@@ -117,6 +128,7 @@ void ChangeFeed::update()
     facts.trackingDenied = m_tracking.denied.has_value();
     facts.verbsHeard = hearsVerbs() && !m_takeover.isActive() && !m_isProofDoubted;
     facts.trackingOpen = m_tracking.open;
+    facts.mayFillServer = m_room.isUndecided() || m_room.shortage();
     applyPlan(planListening(facts));
     const ListenMode before = std::exchange(m_relied, mode());
     if (before != ListenMode::Polling && m_relied == ListenMode::Polling)
@@ -213,6 +225,7 @@ void ChangeFeed::fillStatus(WatchStatus& status) const
 {
     status.listening = mode();
     status.listenChoice = m_options.choice;
+    status.unsafeBufferBytes = m_room.shortage();
     status.trackingRefused = m_tracking.denied.has_value();
     status.notificationsRefusal = m_notifications.denied;
     status.notifications = m_notifications.denied ? NotificationSetting::Forbidden : m_setup.setting();

@@ -6,6 +6,7 @@
 #include "watch/listening/listenplan.h"
 #include "watch/listening/notificationproof.h"
 #include "watch/listening/notificationsetup.h"
+#include "watch/listening/subscriberroom.h"
 #include "watch/listening/trackinglistener.h"
 
 #include <QTimer>
@@ -33,6 +34,8 @@ public:
     void stop();
     /// Asks for the setting again: somebody may have changed it.
     void recheck();
+    /// The latest INFO reply, for the free memory.
+    void takeFacts(const ServerFacts& facts);
     /// Whether notifications are an option at all: only then CONFIG matters.
     [[nodiscard]] static bool needsConfig(ListenChoice choice)
     {
@@ -45,7 +48,8 @@ public:
     /// Something is to be heard, but is not subscribed to yet.
     [[nodiscard]] bool isWaiting() const
     {
-        return mode() == ListenMode::Polling && (isPending(m_notifications) || isPending(m_tracking));
+        return mode() == ListenMode::Polling
+            && (m_room.isUndecided() || isPending(m_notifications) || isPending(m_tracking));
     }
     /// Calls `handler` once every notification that the server has sent so far has arrived, or with an error.
     void markNotifications(UniqueFunction<void(Status)> handler) { m_keyspaceListener.mark(std::move(handler)); }
@@ -54,7 +58,7 @@ public:
     /// Whether any subscription is being set up, even if another one already works.
     [[nodiscard]] bool isSubscribing() const
     {
-        return m_setup.isEnabling() || isPending(m_notifications) || isPending(m_tracking);
+        return m_setup.isEnabling() || m_room.isUndecided() || isPending(m_notifications) || isPending(m_tracking);
     }
     /// How changes are heard, and why; `error` only where there is none yet.
     void fillStatus(WatchStatus& status) const;
@@ -89,6 +93,7 @@ private:
     const Options m_options;
     ChangeListener::EventHandler m_handler;
     NotificationSetup m_setup;
+    SubscriberRoom m_room; ///< only used with ListenChoice::Auto
     KeyspaceListener m_keyspaceListener;
     TrackingListener m_trackingListener;
     Ear m_notifications { m_keyspaceListener };

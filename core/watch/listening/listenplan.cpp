@@ -6,6 +6,8 @@ namespace lockscope {
 ListenPlan planListening(const ListenFacts& facts)
 {
     ListenPlan plan;
+    if (facts.choice == ListenChoice::Auto && facts.mayFillServer)
+        return plan;
     if (facts.choice == ListenChoice::Tracking)
         plan.tracking = !facts.trackingDenied;
     const bool wantsVerbs = facts.choice == ListenChoice::Auto || facts.choice == ListenChoice::Notifications;

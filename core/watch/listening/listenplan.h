@@ -15,6 +15,7 @@ struct ListenFacts {
     bool trackingDenied = false; ///< by the ACL or by the server
     bool verbsHeard = false; ///< notifications are subscribed, and cover all that locks need
     bool trackingOpen = false; ///< and goes on until notifications have taken over
+    bool mayFillServer = false; ///< by a stalled subscription
 };
 
 /// Which connections to listen on. Both where notifications may come all the same, but nobody knows.

@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "base/heap.h"
+#include "families/heuristics/plainfamily.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
@@ -212,7 +213,7 @@ void LockTracker::completePass()
 {
     m_passes.complete();
     m_classifier.endScan(m_store, [this](const LockStore::Slot& slot) { return owns(slot); });
-    m_unreadable.keys().endPass();
+    m_unreadable.endPass();
 }
 
 std::vector<QByteArray> LockTracker::takePostponed()
@@ -315,6 +316,11 @@ void LockTracker::applyEndedHold(const KeyReading& reading, const ChangeHints& h
         remove(*added, { LockEventKind::Released, false }, { reading.receivedAt, true }, eventSourceOf(hints));
 }
 
+bool LockTracker::isLockByName(QByteArrayView key) const
+{
+    return hasLockLikeName(key) || isMarked(key) || registry().isDeclaredName(key);
+}
+
 bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
     LockStore::Slot* slot = m_store.find(m_place.database, reading.sample.key);
@@ -325,7 +331,7 @@ bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hin
     }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
-    m_unreadable.note(reading, hints);
+    m_unreadable.note(reading, hints, [&] { return slot || isLockByName(reading.sample.key); });
     if (reading.outcome != KeyReading::Outcome::Present) {
         m_classifier.countPossible(reading.sample.key, Verdict::None);
         if (reading.outcome == KeyReading::Outcome::OtherType)

@@ -116,6 +116,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.unreadQueues.add(part.unreadQueues);
     total.partlyReadQueues.add(part.partlyReadQueues);
     total.unreadable += part.unreadable;
+    total.hasUnreadableLock = total.hasUnreadableLock || part.hasUnreadableLock;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;
     total.unreadableKeys = (total.unreadableKeys + part.unreadableKeys).mid(0, KeyCounter::mostNames);
@@ -179,6 +180,8 @@ WatchStatus sumOf(const QList<WatchStatus>& parts)
     addNotifications(sum, present);
     sum.listenChoice = present.first().listenChoice;
     for (const WatchStatus& part : present) {
+        if (!sum.unsafeBufferBytes)
+            sum.unsafeBufferBytes = part.unsafeBufferBytes;
         sum.trackingRefused = sum.trackingRefused || part.trackingRefused;
         if (part.silentSince)
             sum.silentSince = std::min(*part.silentSince, sum.silentSince.value_or(SteadyTime::max()));

@@ -25,6 +25,8 @@ private Q_SLOTS:
     void hookIsSplitWithoutAShell();
     void faultsHaveTheirLine_data();
     void faultsHaveTheirLine();
+    void anErrorRejectsOnlyItsRule();
+    void tooManyRulesAreOneError();
     void templateWorksWithoutItsHashes();
     void anyBytesAreReadOrFaulty();
     void stateAndSilencesAreSavedSafely();
@@ -228,6 +230,28 @@ void TestAlertFile::faultsHaveTheirLine()
     QVERIFY(!contents.faults.isEmpty());
     QCOMPARE(contents.faults.first().line, line);
     QVERIFY2(contents.faults.first().message.contains(message), qPrintable(contents.faults.first().message));
+}
+
+void TestAlertFile::anErrorRejectsOnlyItsRule()
+{
+    const AlertFileContents contents
+        = parseAlertFile("[rule a]\nfilter = held=>1s\n[rule empty]\n[rule two words]\nfilter = x\n"
+                         "[rule good]\nfilter = x\n[rule waiters]\nenabled = no\nfor = soon\n");
+    QVERIFY(contents.isUsable);
+    QCOMPARE(contents.rejectedRules.join(u','), u"a,empty,two words,waiters");
+    QVERIFY(ruleNamed(contents, "good") && !ruleNamed(contents, "a"));
+    QVERIFY(ruleNamed(contents, "waiters")->isOn);
+    QVERIFY(!parseAlertFile("[rule good]\nfilter = x\n[hook a]\n").isUsable);
+}
+
+void TestAlertFile::tooManyRulesAreOneError()
+{
+    QByteArray text;
+    for (int i = 0; i < maximumAlertRules; ++i)
+        text += "[rule r" + QByteArray::number(i) + "]\nfilter = x\n";
+    const AlertFileContents contents = parseAlertFile(text);
+    QCOMPARE(contents.faults.size(), 1);
+    QCOMPARE(contents.rejectedRules.size(), parseAlertFile({}).rules.size());
 }
 
 void TestAlertFile::templateWorksWithoutItsHashes()

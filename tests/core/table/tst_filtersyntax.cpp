@@ -88,7 +88,7 @@ void FilterSyntaxTest::invalidFilters()
     QVERIFY(!LockFilter::parse(filter).errors().isEmpty());
     QVERIFY(!matches(filter, lockOf(filter.toUtf8()))); // not even as search text
     const AlertFileContents rules = parseAlertFile("[rule a]\nfilter = " + filter.toUtf8() + '\n');
-    QCOMPARE((rules.faults + rules.filterErrors).value(0).line, 2);
+    QCOMPARE(rules.faults.value(0).line, 2);
 }
 
 void FilterSyntaxTest::storedFiltersKeepTheirMeaning_data()
@@ -128,7 +128,7 @@ void FilterSyntaxTest::generatedTermsMatchExactly()
         const QByteArray name = awkwardBytes(random);
         const QString both = exactKeyTerm(name) + u' ' + exactHolderTerm(name);
         const AlertFileContents rules = parseAlertFile("[rule a]\nfilter = " + both.toUtf8() + '\n');
-        QVERIFY2((rules.faults + rules.filterErrors).isEmpty(), qPrintable(both));
+        QVERIFY2(rules.faults.isEmpty(), qPrintable(both));
         QVERIFY2(rules.rules.last().filter.accepts(lockOf(name, name), now), qPrintable(both));
         const QString literal = holderPrefixTerm(name).section(QStringLiteral("=="), 1).chopped(1); // holder==LITERAL*
         QVERIFY2(matches(QStringLiteral("holder:") + literal, lockOf("k", 'x' + name + 'x')), qPrintable(both));

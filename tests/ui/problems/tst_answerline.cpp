@@ -195,6 +195,7 @@ private Q_SLOTS:
     void underThePointerOnlyAWorseEntryComesFirst();
     void anOpenListHoldsStillAndTheSelectionFollows();
     void aHintIsAnEntry();
+    void lowMemoryAndEvictionsAreSaid();
     void noSuccessReplacesAnUnreadWarning();
     void theSearchFieldHasTheGroupingAndTheViews();
     void activityFitsItsRowsAndNames();
@@ -496,6 +497,26 @@ void AnswerLineTest::anOpenListHoldsStillAndTheSelectionFollows()
 
     list.hide();
     QTRY_VERIFY(answers.says(0, u"lock:d") && list.count() == 2);
+}
+
+void AnswerLineTest::lowMemoryAndEvictionsAreSaid()
+{
+    LiveWindow live(cliPath());
+    DeploymentTab& tab = *live.window;
+    live.host->shell.resize(1280, 720);
+    live.cli.ask({ "SET", "page:1", "<html>", "EX", "600" });
+    live.cli.ask({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
+    live.cli.ask({ "CONFIG", "SET", "maxmemory", "30mb" });
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*tab.window()).contains(u"to protect the server's memory"), answerPatience);
+
+    live.action(ActionId::Diagnose)->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(live.part<TraceFlow>()->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
+    live.part<DiagnoseQuestion>()->findChild<QPushButton*>(u"startTrace"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*answerOf(tab)).contains(u"Tracing, "), answerPatience);
+    live.cli.ask({ "CONFIG", "SET", "maxmemory", "1" });
+    live.cli.ask({ "CONFIG", "SET", "maxmemory", "30mb" });
+    QTRY_VERIFY_WITH_TIMEOUT(answerOf(tab)->accessibleName().contains(u"evicted 1 key"), answerPatience);
+    keepPicture(*tab.window(), u"answer-evictions"_s);
 }
 
 void AnswerLineTest::aHintIsAnEntry()

@@ -154,6 +154,8 @@ void CliAlertsTest::rulesAreCheckedByLine()
     const CliResult faulty = run("alerts --check");
     QCOMPARE(faulty.status, 2);
     QVERIFY2(faulty.err.contains("alerts.conf:3: 'soon': expected a duration"), faulty.err.constData());
+    // Without a usable hook, nobody would learn of the error.
+    writeRules("[hook a]\ncommand = true\nrepeat = soon\n");
     const auto recorder = record();
     const CliResult refused = CliFixture::finish(*recorder);
     QCOMPARE(refused.status, 2);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/files/savefile.h"
 #include "support/alertfixture.h"
 #include "support/buildpaths.h"
 #include "support/groupfixture.h"
@@ -51,6 +52,9 @@ private Q_SLOTS:
     void firingAlertIsResent();
     void restartedAlertmanagerGetsTheAlertAgain();
     void failedSaveIsNoAllClear();
+    void startsWithoutARejectedRule();
+    void startsOnAFullDisk_data();
+    void startsOnAFullDisk();
     void alertsWorkUnderAMemoryLimit();
     void durationOfWeeksDoesNotEndEarly();
     void busyMetricsPortDoesNotStopAlerting();
@@ -58,6 +62,13 @@ private Q_SLOTS:
 private:
     CliResult run(const char* words) { return m_alerts->cli().run(QString::fromLatin1(words).split(QLatin1Char(' '))); }
     void holdLock() { m_alerts->cli().ask({ "SET", "lock:job", "7f9c2ba4e88f827d616045507605853e", "EX", "600" }); }
+    /// The messages with this `id` prefix that the hook has received.
+    [[nodiscard]] QList<QJsonObject> messagesOf(QStringView prefix) const
+    {
+        QList<QJsonObject> messages = m_alerts->messages();
+        messages.removeIf([prefix](const QJsonObject& one) { return !one[u"id"].toString().startsWith(prefix); });
+        return messages;
+    }
 
     std::unique_ptr<AlertFixture> m_alerts;
     const QByteArray m_rule = "[rule any]\nfilter = lock:*\n";
@@ -184,6 +195,72 @@ void CliDeliveryTest::failedSaveIsNoAllClear()
     limit.rlim_cur = RLIM_INFINITY;
     QCOMPARE(::prlimit(pid_t(recorder.processId()), RLIMIT_FSIZE, &limit, nullptr), 0);
     QTRY_COMPARE_WITH_TIMEOUT(state(), QStringLiteral("firing"), 30000);
+#endif
+}
+
+void CliDeliveryTest::startsWithoutARejectedRule()
+{
+    holdLock();
+    m_alerts->writeRules("[rule typo]\nfilter = lock:* held=>1s\n[rule late]\nfilter = lock:*\nfor = soon\n" + m_rule);
+    QCOMPARE(run("alerts --check").status, 2);
+    m_alerts->startRecorder();
+    QTRY_COMPARE_WITH_TIMEOUT(m_alerts->firingKeys("any"), QStringList(QStringLiteral("lock:job")), 30000);
+    QVERIFY(m_alerts->firingKeys("late").isEmpty());
+    QTRY_COMPARE_WITH_TIMEOUT(messagesOf(u"rules-").size(), 1, 30000);
+    const QJsonObject alert = messagesOf(u"rules-").first();
+    QCOMPARE(alert[u"state"].toString(), u"cannot_tell");
+    QVERIFY(alert[u"cause"].toString().endsWith(u"typo, late"));
+    QVERIFY(run("alerts").out.contains("typo, late"));
+
+    // The next process continues the same alert.
+    m_alerts->stopRecorder();
+    m_alerts->writeRules(m_rule);
+    m_alerts->startRecorder();
+    QTRY_COMPARE_WITH_TIMEOUT(messagesOf(u"rules-").last().value(u"state").toString(), u"resolved", 30000);
+    QCOMPARE(messagesOf(u"rules-").last().value(u"id"), alert.value(u"id"));
+}
+
+void CliDeliveryTest::startsOnAFullDisk_data()
+{
+    QTest::addColumn<bool>("wasKilled");
+    QTest::newRow("first start") << false;
+    QTest::newRow("after a crash") << true;
+}
+
+void CliDeliveryTest::startsOnAFullDisk()
+{
+#ifndef __linux__
+    QSKIP("only Linux can lift the file size limit of a running process");
+#else
+    QFETCH(bool, wasKilled);
+    // The hook inherits the limit, so it cannot write to a file.
+    const HttpReceiver receiver;
+    const QString rules = m_alerts->cli().path(QStringLiteral("alerts.conf"));
+    QVERIFY(saveFile(rules, m_rule + shippedHookSection("webhook", receiver.url())));
+    if (wasKilled) {
+        QProcess& killed = m_alerts->startRecorder();
+        QTRY_VERIFY_WITH_TIMEOUT(m_alerts->isQuiet(), 30000);
+        killed.kill();
+        QVERIFY(killed.waitForFinished());
+    }
+
+    holdLock();
+    QProcess recorder;
+    recorder.setProcessEnvironment(m_alerts->cli().environment());
+    recorder.start(QStringLiteral("sh"),
+        { QStringLiteral("-c"), QStringLiteral(R"(ulimit -S -f 0 && exec "$0" record --alerts)"), cliPath() });
+    const auto hasReceived = [&receiver](QStringView field, QStringView start) {
+        return std::ranges::any_of(
+            receiver.requests, [&](const auto& request) { return request.json()[field].toString().startsWith(start); });
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(hasReceived(u"state", u"firing") && hasReceived(u"id", u"storage-"), 30000);
+
+    const rlimit none { RLIM_INFINITY, RLIM_INFINITY };
+    QCOMPARE(::prlimit(pid_t(recorder.processId()), RLIMIT_FSIZE, &none, nullptr), 0);
+    QTRY_VERIFY_WITH_TIMEOUT(run("alerts").out.contains("lock:job"), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(run("history").out.contains("lock:job"), 30000);
+    recorder.terminate();
+    QCOMPARE(CliFixture::finish(recorder).status, 130);
 #endif
 }
 

@@ -89,7 +89,7 @@ void CliFiltersTest::ruleFiresOrIsRefused()
     QCOMPARE(checked.status, 2);
     QCOMPARE(checked.err.count("alerts.conf:"), 1);
     QVERIFY2(checked.err.contains("alerts.conf:6:"), checked.err.constData());
-    // Earlier versions accepted this file, so the recorder reports the line and evaluates the other rules.
+    // The recorder reports the line and evaluates the other rules.
     record();
     QTRY_VERIFY_WITH_TIMEOUT(!alertOf("spaces").isEmpty() && !alertOf("and").isEmpty(), patience);
     QVERIFY(m_recorder->readAllStandardError().contains("alerts.conf:6:"));

@@ -27,6 +27,22 @@ bool isStopped(const QProcess& process)
     return status.open(QIODevice::ReadOnly) && status.readAll().contains(") T ");
 }
 
+QStringList commandWords(const char* line) { return QString::fromLatin1(line).split(u' '); }
+
+/// A cache that is large enough to keep its subscribers. Only keys with a TTL are evicted.
+void configureCache(TraceFixture& fixture)
+{
+    fixture.client.run({ "CONFIG", "SET", "client-output-buffer-limit", "pubsub 512kb 0 0" });
+    fixture.client.run({ "CONFIG", "SET", "maxmemory-policy", "volatile-ttl" });
+    fixture.client.run({ "CONFIG", "SET", "maxmemory", "100mb" });
+}
+
+void evictVolatileKeys(TraceFixture& fixture)
+{
+    fixture.client.run({ "CONFIG", "SET", "maxmemory", "1" });
+    fixture.client.run({ "CONFIG", "SET", "maxmemory", "100mb" });
+}
+
 /// Forwards connections to a server, but reads nothing from the server once a connection has started MONITOR.
 class ChokingProxy : public QTcpServer {
 public:
@@ -71,6 +87,14 @@ private Q_SLOTS:
     void neverReconnects();
     void keepsReadingWhileOutputIsBlocked();
     void aDiagnosisAdmitsATraceThatWasCutShort();
+    void aBrokenTraceIsNoPass_data();
+    void aBrokenTraceIsNoPass();
+    void onlyAnUnreadLockIsNoPass_data();
+    void onlyAnUnreadLockIsNoPass();
+    void anUnreadMasterIsNoPass();
+    void aWatchSaysWhyItPolls();
+    void aDiagnosisReportsEvictions();
+    void evictedLocksComeFirst();
 };
 
 void CliTraceGuardsTest::assessesTheLoad()
@@ -254,6 +278,133 @@ void CliTraceGuardsTest::aDiagnosisAdmitsATraceThatWasCutShort()
     process->terminate();
     const QByteArray text = CliFixture::finish(*process).out;
     QVERIFY2(text.contains(" with MONITOR."), text.constData());
+}
+
+void CliTraceGuardsTest::aBrokenTraceIsNoPass_data()
+{
+    QTest::addColumn<QStringList>("command");
+    QTest::addColumn<int>("status");
+    QTest::newRow("trace") << commandWords("trace --duration 5m --fail-on-findings") << 1;
+    QTest::newRow("trace, without the option") << commandWords("trace --duration 5m") << 0;
+    QTest::newRow("diagnose") << commandWords("diagnose --duration 4s --fail-on-findings") << 1;
+}
+
+void CliTraceGuardsTest::aBrokenTraceIsNoPass()
+{
+    QFETCH(QStringList, command);
+    QFETCH(int, status);
+    TraceFixture fixture(program);
+    const auto process = fixture.cli.start(command + commandWords("--yes --force"));
+    QVERIFY(fixture.waitUntilMonitored());
+    for (const QByteArrayList lines = fixture.client.run({ "CLIENT", "LIST" }).text.split('\n');
+         const QByteArray& line : lines) {
+        if (line.contains("flags=O"))
+            fixture.client.run({ "CLIENT", "KILL", "ID", line.split(' ').first().mid(3) });
+    }
+    const CliResult result = CliFixture::finish(*process);
+    QCOMPARE(result.status, status);
+    QCOMPARE(result.err.contains("the check is inconclusive"), status == 1);
+}
+
+void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass_data()
+{
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<QByteArray>("acl");
+    QTest::addColumn<QStringList>("command");
+    QTest::addColumn<int>("status");
+    const auto row = [](const char* key, const char* acl, const char* command, int status) {
+        QTest::addRow("%s, %s, %s", key, acl, command)
+            << QByteArray(key) << QByteArray(acl) << commandWords(command) << status;
+    };
+    row("lock:import", "resetkeys", "diagnose --no-trace", 1);
+    row("lock:import", "resetkeys", "trace --force", 1);
+    row("page:1", "resetkeys", "diagnose --no-trace", 0);
+    row("page:1", "resetkeys", "trace --force", 0);
+    row("lock:import", "-monitor", "diagnose --force", 0);
+    row("lock:import", "allkeys", "diagnose --no-trace --db 1", 0);
+}
+
+void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass()
+{
+    QFETCH(QByteArray, key);
+    QFETCH(QByteArray, acl);
+    QFETCH(QStringList, command);
+    QFETCH(int, status);
+    TraceFixture fixture(program);
+    fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
+    fixture.client.run({ "ACL", "SETUSER", "default", acl });
+    const CliResult result = fixture.cli.run(command + commandWords("--yes --duration 1s --fail-on-findings"));
+    QVERIFY2(result.status == status, QByteArray(result.out + result.err).constData());
+}
+
+void CliTraceGuardsTest::anUnreadMasterIsNoPass()
+{
+    TraceFixture first(program);
+    TraceFixture second(program);
+    TraceFixture third(program);
+    QStringList command = commandWords("diagnose --no-trace --duration 2s --fail-on-findings");
+    for (const TraceFixture* fixture : { &first, &second, &third })
+        command << QStringLiteral("--uri") << fixture->server->spec().redactedUri();
+    third.server->kill();
+    const CliResult result = first.cli.run(command);
+    QVERIFY2(result.status == 1, QByteArray(result.out + result.err).constData());
+}
+
+void CliTraceGuardsTest::aWatchSaysWhyItPolls()
+{
+    TraceFixture fixture(program, commandWords("--maxmemory 20mb"));
+    fixture.cli.setEnvironment(QStringLiteral("XDG_DATA_HOME"), fixture.cli.path(QStringLiteral("data")));
+    for (const char* command : { "watch", "record", "watch --listen tracking" }) {
+        const auto process = fixture.cli.startWithProgress(commandWords(command));
+        QVERIFY(CliFixture::waitUntilWatching(*process));
+        process->terminate();
+        const QByteArray said = CliFixture::finish(*process).err;
+        const qsizetype notes = QByteArray(command).contains("--listen") ? 0 : 1;
+        QVERIFY2(said.count("less memory is free") == notes, said.constData());
+    }
+}
+
+void CliTraceGuardsTest::aDiagnosisReportsEvictions()
+{
+    TraceFixture fixture(program);
+    configureCache(fixture);
+    fixture.client.run({ "SET", "page:old", "<html>", "EX", "600" });
+    evictVolatileKeys(fixture);
+    const QStringList command = commandWords("diagnose --yes --force --duration 3s --fail-on-findings");
+    const CliResult calm = fixture.cli.run(command + commandWords("--json"));
+    QCOMPARE(calm.json().value(u"evicted_key_count"), QJsonValue(0));
+
+    for (const char* page : { "page:1", "page:2" })
+        fixture.client.run({ "SET", page, "<html>", "EX", "600" });
+    const QString file = fixture.cli.path(QStringLiteral("report.json"));
+    const auto process = fixture.cli.startWithProgress(command + QStringList { QStringLiteral("--out"), file });
+    QVERIFY(CliFixture::waitUntilWatching(*process));
+    evictVolatileKeys(fixture);
+    const CliResult result = CliFixture::finish(*process);
+    const QByteArray firstLine = result.out.split('\n').first();
+    QVERIFY2(firstLine.contains("evicted 2 key") && firstLine.contains(" 0 known lock"), result.out.constData());
+    QCOMPARE(result.status, 0);
+
+    QFile saved(file);
+    QVERIFY(saved.open(QIODevice::ReadOnly));
+    const QJsonObject report = CliResult { 0, saved.readAll(), {} }.json();
+    QCOMPARE(report.value(u"evicted_key_count"), QJsonValue(2));
+    QCOMPARE(report.value(u"complete"), calm.json().value(u"complete"));
+}
+
+void CliTraceGuardsTest::evictedLocksComeFirst()
+{
+    TraceFixture fixture(program);
+    configureCache(fixture);
+    fixture.client.run({ "SET", "lock:a", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
+    const auto process
+        = fixture.cli.startWithProgress(commandWords("diagnose --no-trace --duration 3s --fail-on-findings"));
+    QVERIFY(CliFixture::waitUntilWatching(*process));
+    evictVolatileKeys(fixture);
+    const CliResult result = CliFixture::finish(*process);
+    const QByteArray firstLine = result.out.split('\n').first();
+    QVERIFY2(firstLine.startsWith("1 ") && firstLine.contains(" 1 known lock"), result.out.constData());
+    QCOMPARE(result.status, 5);
 }
 
 QTEST_GUILESS_MAIN(CliTraceGuardsTest)

@@ -81,6 +81,9 @@ private Q_SLOTS:
     void keyeventChannels();
     void movedChannelsAreFollowed();
     void anotherDatabaseIsNotMistaken();
+    void subscribesOnlyWithEnoughMemory_data();
+    void subscribesOnlyWithEnoughMemory();
+    void followsTheFreeMemory();
 
 private:
     void lookAtMode(WatchFixture& fixture, ListenMode mode);
@@ -458,6 +461,62 @@ void TestHearing::anotherDatabaseIsNotMistaken()
     QCOMPARE(fixture.lock("k")->token, QByteArray("here"));
     QCOMPARE(fixture.lock("k")->renewals, 0U);
     QVERIFY(!fixture.lock("only-there"));
+}
+
+void TestHearing::subscribesOnlyWithEnoughMemory_data()
+{
+    QTest::addColumn<QByteArray>("setup");
+    QTest::addColumn<ListenChoice>("listen");
+    QTest::addColumn<bool>("polls");
+    const auto row = [](const char* name, const QByteArray& setup, bool polls,
+                         ListenChoice listen = ListenChoice::Auto) { QTest::newRow(name) << setup << listen << polls; };
+    const QByteArray limit = ";CONFIG,SET,client-output-buffer-limit,pubsub ";
+    const QByteArray evicts = ";CONFIG,SET,maxmemory-policy,allkeys-lru";
+    // A value of 12 MB leaves less than the buffer limit free.
+    const QByteArray filled = "SETRANGE,page,12000000,x;CONFIG,SET,maxmemory,";
+    row("little memory", "CONFIG,SET,maxmemory,20mb", true);
+    row("enough memory", "CONFIG,SET,maxmemory,64mb", false);
+    row("small limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0", false);
+    row("no limit", "CONFIG,SET,maxmemory,1gb" + limit + "0 0 0", true);
+    row("unknown limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0;ACL,SETUSER,default,-config", true);
+    row("small cache", "CONFIG,SET,maxmemory,20mb" + evicts, true);
+    row("large cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x" + evicts, false);
+    row("large, but no cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x", true);
+    row("--listen notifications", "CONFIG,SET,maxmemory,20mb", false, ListenChoice::Notifications);
+    row("--listen tracking", "CONFIG,SET,maxmemory,20mb", false, ListenChoice::Tracking);
+}
+
+void TestHearing::subscribesOnlyWithEnoughMemory()
+{
+    QFETCH(QByteArray, setup);
+    QFETCH(ListenChoice, listen);
+    QFETCH(bool, polls);
+    WatchFixture fixture;
+    for (const QByteArrayList commands = setup.split(';'); const QByteArray& command : commands)
+        fixture.run(command.split(','));
+    fixture.watch(listeningBy(listen, { "k" }));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    QCOMPARE(fixture.engine().status().unsafeBufferBytes.has_value(), polls);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening == ListenMode::Polling, polls, patience);
+    QCOMPARE(subscriptions(fixture).isEmpty(), polls);
+}
+
+void TestHearing::followsTheFreeMemory()
+{
+    WatchFixture fixture;
+    fixture.watch(listeningBy(ListenChoice::Auto));
+    lookAtMode(fixture, ListenMode::Notifications);
+
+    fixture.run({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
+    fixture.run({ "CONFIG", "SET", "maxmemory", "20mb" });
+    lookAtMode(fixture, ListenMode::Polling);
+    QTRY_VERIFY_WITH_TIMEOUT(subscriptions(fixture).isEmpty(), patience);
+    fixture.run({ "SET", "k", "t", "PX", "60000" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+
+    fixture.run({ "CONFIG", "SET", "maxmemory", "0" });
+    lookAtMode(fixture, ListenMode::Notifications);
+    QVERIFY(!fixture.engine().status().unsafeBufferBytes);
 }
 
 QTEST_GUILESS_MAIN(TestHearing)
