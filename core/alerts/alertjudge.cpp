@@ -10,6 +10,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/tracedevidence.h"
 #include "locks/holdend.h"
+#include "locks/ownholds.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
@@ -263,11 +264,11 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
         subject->lock = lock;
         subject->isLive = true;
     }
-    const bool mayBeNone = isPossible(*lock);
+    const bool isExempt = isPossible(*lock) || isOwnHold(*lock);
     expectOldWithoutTtl(*lock, moment);
     for (const qsizetype rule : m_recordRules) {
         const bool hasBegun = subject && !isOtherHolder && subject->find(rule);
-        const bool holds = !mayBeNone
+        const bool holds = !isExempt
             && (holdsFor(m_rules[rule], *lock, moment.now)
                 || (hasBegun && continuesFor(m_rules[rule], *lock, moment.now)));
         if (holds && !subject) {
@@ -539,7 +540,9 @@ void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
     }
     if (isLoss(event))
         m_grouper.upheavals().noteLoss(event, m_locks.status().nodeName(event.node), moment);
-    m_selection.take(event, m_locks, moment);
+    if (!holdEndOf(event)
+        || !isOwnHoldToken(event.kind == LockEventKind::HolderChanged ? event.previousToken : event.token))
+        m_selection.take(event, m_locks, moment);
     if (const std::optional<LockIncident> incident = m_fencing.take(event, m_locks, moment))
         addIncident(*incident, moment);
 }

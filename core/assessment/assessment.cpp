@@ -4,6 +4,7 @@
 #include "assessment/rules/rules.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
+#include "locks/ownholds.h"
 
 #include <algorithm>
 
@@ -97,11 +98,14 @@ bool mayHaveProblem(const LockRecord& record)
         || (extras.doubts
             && (extras.doubts->isPolled() || extras.doubts->link == HolderLink::Gone || extras.doubts->usualHoldMs > 0))
         || isUnrenewed();
-    return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record));
+    return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record))
+        && !isOwnHold(record);
 }
 
 bool isLongHoldNormal(const LockRecord& record, SteadyTime now)
 {
+    if (isOwnHold(record))
+        return true;
     KnownRole role = roleOf(record);
     // The table asks for every changed lock, and no measurement excuses an ordinary mutex.
     if (role.role == LockRole::Mutex && role.usualHold.count() == 0 && record.hasDeadline())

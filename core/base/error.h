@@ -67,6 +67,7 @@ struct Error {
     QString elsewhere {}; ///< the address that helps: of a replica's master, the URI of the whole cluster…
     ErrorCase specialCase = ErrorCase::General;
     QString savedConnection {}; ///< its name, for ErrorCase::SavedAsReadOnly
+    int lostHandovers = 0; ///< Taken: the lock changed hands at least this often while the request waited
 
     friend bool operator==(const Error&, const Error&) = default;
 };

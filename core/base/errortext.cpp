@@ -263,6 +263,11 @@ QString errorHint(const Error& error)
     if (error.specialCase == ErrorCase::PortInUse)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "nothing was started; stop the process that uses this port, or choose another port"));
+    if (error.lostHandovers > 0)
+        return QCoreApplication::translate("lockscope::ErrorText",
+            "the lock changed hands at least %n times during the wait, but other clients were faster; try again, or "
+            "stop the clients that wait for the lock",
+            nullptr, error.lostHandovers);
     if (error.specialCase == ErrorCase::WaitingRefused)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "contact the holder"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.

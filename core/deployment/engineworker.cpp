@@ -172,6 +172,7 @@ void EngineWorker::startOperations()
         updateFamiliesOfOperations();
     connect(m_operations.get(), &OperationService::lockTaken, this, &EngineWorker::rememberTaken);
     connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
+        m_undone.noteRestore(key);
         if (m_watch)
             m_watch->verifyCreated(key);
     });
@@ -425,6 +426,7 @@ void EngineWorker::publishTaken()
         m_announcements->inbox().apply(delta, SystemClock::instance().wallNow().toMSecsSinceEpoch());
     if (m_recorder && m_watch)
         m_recorder->take(delta);
+    m_undone.apply(delta, SystemClock::instance());
     if (m_problems && m_watch)
         m_problems->take(delta);
     if (m_allTaken) {

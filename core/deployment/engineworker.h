@@ -4,6 +4,7 @@
 #include "base/async/completion.h"
 #include "deployment/deltamailbox.h"
 #include "deployment/livedeployment.h"
+#include "deployment/undonereleases.h"
 #include "locks/changes/changebacklog.h"
 #include "operations/operationservice.h"
 #include "recording/lockrecorder.h"
@@ -147,6 +148,7 @@ private:
     std::shared_ptr<LockRecorder> m_recorder;
     std::shared_ptr<ProblemKeeper> m_problems;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
+    UndoneReleases m_undone;
     std::unique_ptr<HoldLearner> m_learner; // with the watch
     ChangeBacklog m_backlog; // only with WatchOptions::batchesChanges
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log

@@ -89,6 +89,7 @@ struct LockEvent {
     bool unread = false; ///< the hold was announced but ended before it could be read, so the holder is unknown
     bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
     HoldSummary hold; ///< if the event ends a hold of a live watch; not recorded
+    bool restored = false; ///< Acquired, Found: this process has undone a force-release; not recorded
     QString forcedBy; ///< `user@host` if `forced`; empty in a replay
 
     /// When the hold that this event ends was over; wall clock. It began `hold.heldMs` earlier.

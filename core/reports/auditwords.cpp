@@ -2,6 +2,7 @@
 #include "reports/auditwords.h"
 
 #include "audit/auditentry.h"
+#include "base/errortext.h"
 
 #include <QCoreApplication>
 
@@ -77,7 +78,13 @@ QString auditActionTitle(const QString& action) { return auditTitleOf(actionLabe
 
 QString auditOutcomeTitle(const QString& outcome)
 {
-    return auditTitleOf(outcomeLabels, outcome.isEmpty() ? QStringLiteral("unfinished") : outcome);
+    const QString name = outcome.isEmpty() ? QStringLiteral("unfinished") : outcome;
+    // The outcome of a failed action is the name of its error.
+    for (int kind = 0; kind < errorKindCount && !auditOutcomeNames().contains(name); ++kind) {
+        if (name == errorName(ErrorKind(kind)))
+            return AuditWordText::tr("failed: %1").arg(errorMessage(makeError(ErrorKind(kind))));
+    }
+    return auditTitleOf(outcomeLabels, name);
 }
 
 QStringList auditActionNames() { return auditNamesOf(actionLabels); }

@@ -78,22 +78,29 @@ QByteArray htmlReportPage(const QString& title, const QString& body)
 
 QByteArray traceToHtml(const TraceReport& report) { return traceToHtml(report, problemsBeyondFindings(report)); }
 
-QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further)
+QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further, const QString& cause)
 {
     const QStringList origin = QStringList(rfc3339(QDateTime::fromMSecsSinceEpoch(report.startedMs))) + report.nodes;
     QString html
         = htmlElement("p", origin.join(QStringLiteral(", "))) + htmlElement("p", traceHeadlineText(report, further));
+    if (!cause.isEmpty())
+        html.prepend(htmlElement("p", cause));
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         html += u"<section class=\"warning\">" + htmlElement("p", coverage) + u"</section>\n";
-    if (!report.findings.isEmpty() || !further.problems.empty())
+    if (report.hasWarnings() || !further.problems.empty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Findings"));
     for (const Problem& problem : further.problems)
         html += traceSectionHtml(problem.severity, traceProblemHeading(problem), traceProblemFields(problem, further));
+    // The tables name the cause of the waits, which the remarks about healthy locks must not bury.
+    QString remarks;
     for (const TraceFinding& finding : report.findings) {
+        QString& part = finding.severity == TraceSeverity::Info ? remarks : html;
         if (!isSupersededFinding(finding, further))
-            html += traceSectionHtml(finding.severity, traceFindingHeading(finding), traceFindingFields(finding));
+            part += traceSectionHtml(finding.severity, traceFindingHeading(finding), traceFindingFields(finding));
     }
     html += traceContentionHtml(explainedContention(report, further));
+    if (!remarks.isEmpty())
+        html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Other findings")) + remarks;
     if (!report.locks.isEmpty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Blocking tree"))
             + traceTreeHtml(report);

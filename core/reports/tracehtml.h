@@ -8,7 +8,9 @@ namespace lockscope {
 struct ProblemReport;
 
 /// A self-contained UTF-8 page without scripts or external resources. `further`: see traceToText().
-[[nodiscard]] QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further);
+/// `cause` is plain text that comes first, such as the answer of the page that is exported; it may be empty.
+[[nodiscard]] QByteArray traceToHtml(
+    const TraceReport& report, const ProblemReport& further, const QString& cause = {});
 /// The same for a trace without a scan.
 [[nodiscard]] QByteArray traceToHtml(const TraceReport& report);
 

@@ -244,7 +244,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
     { .column = LockColumn::Rhythm,
         .id = "rhythm",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "RHYTHM"),
-        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewal interval"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The renewal interval and the number of missed renewals. Sorting by this column lists overdue locks "
             "first."),
@@ -267,7 +267,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .id = "suspicion",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "SCORE"),
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "SUSPICION"),
-        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Stuck score"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "A score from 0 to 100 that shows how likely the lock is to be stuck. This column sorts by score."),
         .isNumber = true,

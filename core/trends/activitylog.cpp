@@ -114,6 +114,7 @@ void GroupActivity::add(const GroupActivity& other)
     hasOtherKeys = hasOtherKeys || other.hasOtherKeys || firstKey != other.firstKey;
     sums.add(other.sums);
     waiting = std::max(waiting, other.waiting);
+    hasPossibleLocks = hasPossibleLocks || other.hasPossibleLocks;
 }
 
 void ActivityLog::moveTo(qint64 endMs)

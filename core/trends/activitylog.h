@@ -59,6 +59,7 @@ struct GroupActivity {
     bool hasOtherKeys = false;
     GroupSums sums {};
     qint64 waiting = -1; ///< the most clients that were counted at one key; -1: there was no count
+    bool hasPossibleLocks = false;
 
     void add(const GroupActivity& other);
 };

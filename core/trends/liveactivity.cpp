@@ -133,6 +133,11 @@ void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)
         delta, now, [this](const HoldChange& change) { change.held.hasEnded() ? addEnding(change) : addStart(change); },
         {}, [this](quint32 slot, const LockEvent& found, qint64 atMs) { addDeferred(slot, found, atMs); });
 
+    for (const SharedLock& lock : delta.changed) {
+        if (isPossible(*lock))
+            groupOf(lock->database, lock->key, lock->family).activity.hasPossibleLocks = true;
+    }
+
     // A census of the held locks would miss the waiters of brief holds.
     for (const WaiterCount& count : delta.waiterCounts) {
         qint64& waiting = groupOf(count.database, count.key, count.family).activity.waiting;

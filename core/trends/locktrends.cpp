@@ -64,12 +64,14 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
         GroupTrend& group = current[currentPlaceOf(known.place, known.firstKey)].group;
         addKeyToTrend(group, known.firstKey, known.family);
         group.hasOtherKeys = group.hasOtherKeys || known.hasOtherKeys;
+        group.hasPossibleLocks = group.hasPossibleLocks || known.hasPossibleLocks;
     }
 
     for (auto activity = m_unsampled.cbegin(); activity != m_unsampled.cend(); ++activity) {
         Current& one = current[currentPlaceOf(activity.key(), activity->firstKey)];
         addKeyToTrend(one.group, activity->firstKey, activity->family);
         one.group.hasOtherKeys = one.group.hasOtherKeys || activity->hasOtherKeys;
+        one.group.hasPossibleLocks = one.group.hasPossibleLocks || activity->hasPossibleLocks;
         one.sums.add(activity->sums);
         one.waiting = std::max(one.waiting, activity->waiting);
     }
@@ -181,6 +183,7 @@ void LockTrends::sample(const TrendReading& reading)
     m_unsampled.clear();
     placeGroups(current);
     qint64 acquisitions = 0;
+    qint64 certainAcquisitions = 0;
     for (GroupTrend& group : m_groups) {
         Current& now = current[group.place];
         now.earlierUnchangedMs = group.unchangedMs;
@@ -192,15 +195,17 @@ void LockTrends::sample(const TrendReading& reading)
 
         if (now.sums.acquisitions > 0 || !next.isOnlyLockHeld())
             addSeconds(next.rhythm, now.sums.acquisitions);
-        next.quietSinceMs = m_isCounting && !next.isOnlyLockHeld() ? next.rhythm.quietSinceMs() : 0;
+        next.quietSinceMs
+            = m_isCounting && !next.isOnlyLockHeld() && !next.hasPossibleLocks ? next.rhythm.quietSinceMs() : 0;
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
         next.waiting = continuedWaiting(group, now, elapsed);
         if (next.role == LockRole::Mutex && !reading.isPolling)
             next.slow = group.slow;
+        certainAcquisitions += next.hasPossibleLocks ? 0 : now.sums.acquisitions;
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
-    addSeconds(m_rhythm, acquisitions);
+    addSeconds(m_rhythm, certainAcquisitions);
 
     // The first sample can come less than a second after the watch began, and only a recording knows the rest.
     if (m_countedSinceMs == 0 && countedSeconds > 0)

@@ -25,6 +25,7 @@ struct GroupTrend {
     qint64 acquisitions = 0; ///< since the group got its place
     ActivityRhythm rhythm {};
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
+    bool hasPossibleLocks = false; ///< such keys stop appearing when they are hidden, so the group has no rhythm
     WaitingSpell waiting {};
     SlowSpell slow {}; ///< only of a mutex
     qint64 unchangedMs = 0; ///< for which a lock has been held while no hold began or ended

@@ -325,7 +325,7 @@ void CardView::showEvidence()
     for (const CardEvidence& line : std::as_const(m_card.evidence)) {
         const Fold fold = valueLabels.contains(line.label) ? Fold::Value : Fold::Evidence;
         const bool isUnfolded = line.isDecisive && decisive.size() < mostUnfolded;
-        (isUnfolded ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text } });
+        (isUnfolded ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text }, line.table });
     }
     for (const CardStep& step : std::as_const(m_card.furtherSteps)) {
         if (step.action != StepAction::ForceRelease && step.declaration.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "card/factrows.h"
 
+#include "card/facttable.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/widgets/bytesview.h"
@@ -123,7 +124,7 @@ FactRows::FactRows(QWidget* parent)
 void FactRows::addLine()
 {
     const Line line { mutedLabel({}, this), new FactLabel(this), keyWrappingLabel(this),
-        new QBoxLayout(QBoxLayout::TopToBottom) };
+        new QBoxLayout(QBoxLayout::TopToBottom), nullptr, new FactTable(this) };
     line.title->setTextFormat(Qt::PlainText);
 
     // The hidden row of a button still counts as expanding. If no other row did, it would limit the column to no width.
@@ -137,6 +138,7 @@ void FactRows::addLine()
     const int row = int(m_lines.size());
     m_grid->addWidget(line.title, row, 0, Qt::AlignTop);
     m_grid->addLayout(line.box, row, 1);
+    m_grid->addWidget(line.table, row, 0, 1, 2);
     m_lines.append(line);
 }
 
@@ -170,7 +172,8 @@ void FactRows::showLine(const Line& line, const Row& row)
     setLiveText(line.text, row.value.text);
     setTextTone(*line.remark, row.value.noteTone);
 
-    const bool isShown = !row.value.text.isEmpty();
+    line.table->setTable(row.table);
+    const bool isShown = !row.value.text.isEmpty() && row.table.isEmpty();
     line.title->setVisible(isShown);
     line.text->setVisible(isShown);
     line.remark->setVisible(isShown && !line.text->remark.isEmpty());

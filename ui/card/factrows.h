@@ -10,6 +10,8 @@ class QGridLayout;
 
 namespace lockscope {
 
+class FactTable;
+
 /// A textLabel() that also breaks a word which is wider than the label, such as a key.
 [[nodiscard]] QLabel* keyWrappingLabel(QWidget* parent);
 /// Gives a label that is aligned to the top the fixed-width font, on the baseline of its neighbors.
@@ -35,6 +37,7 @@ public:
     struct Row {
         QString title {};
         CardValue value {}; ///< without a text, the row is hidden
+        QList<QStringList> table {}; ///< replaces the title and the value, unless it is empty
     };
 
     explicit FactRows(QWidget* parent);
@@ -56,6 +59,7 @@ private:
         QLabel* remark = nullptr;
         QBoxLayout* box = nullptr; ///< of `text` and `remark`
         QWidget* button = nullptr;
+        FactTable* table = nullptr;
     };
 
     void addLine();

@@ -71,6 +71,23 @@ void LiveCard::showCard(const LockCard& card, const LockSubject& target)
     m_view.showCard(card, target, Presentation::isOn() ? nullptr : m_facts.sheet());
 }
 
+CardContext LiveCard::contextFor(Disclosure wanted)
+{
+    const Disclosure disclosure = Presentation::isOn() ? Disclosure::Nothing : wanted;
+    return { .now = m_source.followsShownTime ? m_session.clock().now() : steadyNow(),
+        .disclosure = disclosure,
+        .report = &m_session.trace().problems().diagnosis(),
+        .target = adviceTarget(m_session.trace()),
+        .batchSize = unlimitedCardBatch,
+        .supplied = m_facts.supplied(disclosure),
+        .isForWindow = true };
+}
+
+LockCard LiveCard::exportedCard()
+{
+    return m_source.make ? m_source.make(contextFor(Disclosure::Fingerprints)) : LockCard();
+}
+
 void LiveCard::refresh()
 {
     if (!isLarge())
@@ -78,14 +95,7 @@ void LiveCard::refresh()
     if (!m_source.make)
         return m_tick.stop();
 
-    const Disclosure disclosure = Presentation::isOn() ? Disclosure::Nothing : Disclosure::Tokens;
-    const CardContext context { .now = m_source.followsShownTime ? m_session.clock().now() : steadyNow(),
-        .disclosure = disclosure,
-        .report = &m_session.trace().problems().diagnosis(),
-        .target = adviceTarget(m_session.trace()),
-        .batchSize = unlimitedCardBatch,
-        .supplied = m_facts.supplied(disclosure),
-        .isForWindow = true };
+    const CardContext context = contextFor(Disclosure::Tokens);
 
     m_tick.start(isLarge() ? largeCardTick : smallCardTick);
     if (isLarge())

@@ -31,6 +31,8 @@ public:
     /// Call it again whenever the locks change. A source without `make` stops the updates and the reads.
     void follow(CardSource source);
     void readKey() { m_facts.read(); } ///< again, now
+    /// The card as it is now, with fingerprints in place of tokens. Empty without a source.
+    [[nodiscard]] LockCard exportedCard();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -44,6 +46,7 @@ private:
     };
 
     [[nodiscard]] bool isLarge() const;
+    [[nodiscard]] CardContext contextFor(Disclosure wanted);
     void refresh();
     void showCard(const LockCard& card, const LockSubject& target);
 

@@ -103,6 +103,8 @@ void LockActionBar::reserveRoomForRelease()
     m_release->setSizePolicy(policy);
 }
 
+void LockActionBar::omitCopy() { m_copy->hide(); }
+
 void LockActionBar::offerOnlyRelease()
 {
     for (QToolButton* button : { m_show, m_history, m_copy })

@@ -29,6 +29,7 @@ public:
     /// False removes the Release button, instead of disabling it.
     void setOffersRelease(bool offersRelease);
     void offerOnlyRelease(); ///< for a page whose lock is the subject of the window's menus
+    void omitCopy(); ///< for a page that has its own Copy button
     /// Copy as calls `commands` when its menu opens. Without this function, the menu offers only the keys.
     void setCommands(std::function<QList<Command>()> commands) { m_commands = std::move(commands); }
     /// While `widget` or one of its children has the focus, Del releases and F6 shows the history of the subject.

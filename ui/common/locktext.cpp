@@ -127,9 +127,9 @@ QString lockConfidenceText(const LockRecord& record)
 {
     if (record.family == FamilyId::None)
         return LockWords::tr("No lock library was recognized. The key is listed because it matches your pattern.");
-    const QString sure = LockWords::tr("This is probably a %1 lock (%2% confidence).")
-                             .arg(FamilyRegistry::instance().name(record.family))
-                             .arg(qRound(record.confidence * 100));
+    const QString sure
+        = (isPossible(record) ? LockWords::tr("This may be a %1 lock.") : LockWords::tr("This is probably a %1 lock."))
+              .arg(FamilyRegistry::instance().name(record.family));
     if (const QString doubt = doubtText(record); !doubt.isEmpty())
         return sure + QLatin1Char(' ') + LockWords::tr("This key may not be a lock: %1.").arg(doubt);
     if (!isLockDoubtful(record))
@@ -185,6 +185,8 @@ QString tokenText(const QByteArray& token, int maxCharacters)
 
 QString lockEventTitle(const LockEvent& event)
 {
+    if (event.restored)
+        return LockWords::tr("Restored");
     if (holdEndOf(event) == HoldEnd::Forced)
         return LockWords::tr("Force-released");
     if (event.loss != LossCause::None && (isLoss(event) || event.kind == LockEventKind::Released)) {

@@ -125,7 +125,7 @@ QString recognitionText(const LockRecord& record)
 {
     if (isPossible(record) || record.family == FamilyId::None)
         return lockConfidenceText(record);
-    return isLockDoubtful(record) ? QStringLiteral("%1%").arg(qRound(record.confidence * 100)) : QString();
+    return isLockDoubtful(record) ? LockFacts::tr("Probably, judging by its name and value") : QString();
 }
 
 QString lockLocationText(const LockRecord& record, const WatchStatus& status)
@@ -179,7 +179,7 @@ QList<CardEvidence> watchEvidence(const LockRecord& record, const WatchStatus& s
         { LockFacts::tr("Mode"), lockModeText(record.mode) },
         { LockFacts::tr("Holders"), allHoldersText(record, now) },
         { LockFacts::tr("Connection"), hasTracedHolder ? QString() : connectionText(record, status, now) },
-        { LockFacts::tr("Confidence"), recognitionText(record) },
+        { LockFacts::tr("Is it a lock?"), recognitionText(record) },
         { LockFacts::tr("Location"), lockLocationText(record, status) },
         { LockFacts::tr("Confirmed"), LockFacts::tr("%1 ago").arg(durationText(unconfirmedFor)) },
         { LockFacts::tr("Detection"), listenText(status) },

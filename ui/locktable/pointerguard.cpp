@@ -109,7 +109,7 @@ void PointerGuard::showWaiting()
     if (m_model.isStill() && rows.isOutOfOrder())
         parts += tr("Order paused");
     if (m_model.isBriefStill() && m_model.showsBrief() && m_model.hasBriefLocks())
-        parts += tr("Short-lived locks paused");
+        parts += tr("Short-lived locks are not updated while you point at the list");
     m_waiting->setVisible(!parts.isEmpty());
     if (parts.isEmpty())
         return;

@@ -12,6 +12,7 @@
 #include "families/ownlockplan.h"
 #include "operations/durationedit.h"
 #include "operations/keyfield.h"
+#include "operations/listedlocks.h"
 #include "operations/model/leftovernote.h"
 
 #include <QCheckBox>
@@ -19,6 +20,7 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
 
@@ -46,6 +48,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_family(new QComboBox(this))
     , m_ttl(new DurationEdit(tr("TTL"), Milliseconds(1), locks->masters() > 1 ? defaultRedlockTtl : defaultTtl, this))
     , m_wait(new DurationEdit(tr("Wait"), Milliseconds(0), Milliseconds(0), this))
+    , m_reason(new QLineEdit)
     , m_fence(new QCheckBox(tr("With a &fencing token"), this))
     , m_renew(new QCheckBox(tr("Rene&w automatically until released"), this))
     , m_waiting(new QWidget(this))
@@ -126,18 +129,35 @@ void AcquireDialog::buildForm(const Start& start)
         tr("Most libraries wait for a plain string. Redisson waits only for a lock in its own format."));
     m_family->addItem(tr("Detect automatically"));
     for (const QByteArrayList families = ownLockFamilies(); const QByteArray& family : families)
-        m_family->addItem(QString::fromLatin1(family), family);
+        m_family->addItem(
+            family == "plain" ? tr("plain (redis-py and most other libraries)") : QString::fromLatin1(family), family);
+    if (const LockTableModel* list = start.list)
+        m_key->completeWith([list](const QByteArray& part) { return listedKeysContaining(*list, part); });
+
     auto* form = new QFormLayout;
     form->addRow(tr("&Key:"), m_key);
     form->addRow(tr("&Database:"), m_database);
     form->addRow(tr("&Library:"), m_family);
     form->addRow(tr("&TTL:"), m_ttl);
     form->addRow(tr("&Maximum wait:"), m_wait);
+    form->addRow(tr("&Reason:"), buildReason());
     form->addRow(QString(), m_fence);
     form->addRow(QString(), m_renew);
     showFormRow(form, m_family, masters <= 1);
     showFormRow(form, m_database, databases.size() > 1 || databases.value(0) != 0);
     addParts(new QVBoxLayout(this), { dialogHeading(tr("Acquire a lock"), this), explanation, form });
+}
+
+QWidget* AcquireDialog::buildReason()
+{
+    m_reason->setObjectName(QStringLiteral("reason"));
+    m_reason->setAccessibleName(tr("Reason"));
+    m_reason->setPlaceholderText(tr("optional, for the audit log"));
+    auto* field = new QWidget(this);
+    flushLayout<QHBoxLayout>(field)->addWidget(m_reason);
+    field->setFocusProxy(m_reason);
+    setTabOrder(m_wait, m_reason);
+    return field;
 }
 
 void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)
@@ -220,11 +240,15 @@ void AcquireDialog::take(const QByteArray& key)
     const bool isSelectedDatabase = m_database->count() == 0 || request.place.database == m_start.database;
     if (key == m_start.key && isSelectedDatabase)
         request.formerHold = m_start.hold;
+    if (!request.formerHold && m_start.list)
+        request.formerHold = listedHoldOf(*m_start.list, key, request.place.database);
+    request.isAttended = true;
     const OwnLockWish wish {
         .key = key, .family = request.family, .needsString = request.fence, .isRedlock = m_locks->masters() > 1
     };
     m_canWait = planOwnLock(FamilyRegistry::instance(), wish, { .hold = request.formerHold }).has_value();
-    request.audit = QStringLiteral("acquired manually in the window");
+    const QString reason = m_reason->text().trimmed();
+    request.audit = reason.isEmpty() ? QStringLiteral("acquired manually in the window") : reason;
     m_message->clear();
     m_since.start();
     setBusy(true);
@@ -279,10 +303,19 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
     } else {
         m_message->showError(grant.error());
         if (grant.error().kind == ErrorKind::Taken)
-            m_message->showMessage(Tone::Warning, m_message->text(),
-                m_canWait ? tr("Set a wait time, or contact the holder.") : tr("Contact the holder."));
+            m_message->showMessage(Tone::Warning, m_message->text(), adviceAfterRefusal(grant.error()));
     }
     growToFit();
+}
+
+QString AcquireDialog::adviceAfterRefusal(const Error& error) const
+{
+    if (error.lostHandovers > 0)
+        return capitalized(errorHint(error));
+    if (!m_canWait)
+        return tr("Contact the holder.");
+    return m_wait->duration().count() > 0 ? tr("Wait longer, or contact the holder.")
+                                          : tr("Set a wait time, or contact the holder.");
 }
 
 void AcquireDialog::showProgress()
@@ -324,7 +357,7 @@ void AcquireDialog::setBusy(bool busy)
 void AcquireDialog::updateButtons()
 {
     for (QWidget* input :
-        std::initializer_list<QWidget*> { m_key, m_database, m_family, m_ttl, m_wait, m_fence, m_renew })
+        std::initializer_list<QWidget*> { m_key, m_database, m_family, m_ttl, m_wait, m_reason, m_fence, m_renew })
         input->setEnabled(!m_busy);
     m_acquire->setEnabled(!m_busy && !m_key->isEmpty());
 }

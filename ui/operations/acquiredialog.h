@@ -10,6 +10,7 @@
 class QCheckBox;
 class QComboBox;
 class QLabel;
+class QLineEdit;
 class QProgressBar;
 class QPushButton;
 
@@ -17,6 +18,7 @@ namespace lockscope {
 
 class DurationEdit;
 class KeyField;
+class LockTableModel;
 class MessageStrip;
 
 /// Takes locks: on one server by SET NX PX, on several independent ones as a Redlock; with or without a fencing token;
@@ -31,6 +33,8 @@ public:
         QList<qint32> databases {}; ///< to choose from; none: that of the URI
         qint32 database = -1; ///< the first choice, if it is among them
         std::optional<SeenHold> hold {}; ///< of the selected row; evidence while the key and database are unchanged
+        const LockTableModel* list
+            = nullptr; ///< completes keys and knows their libraries; outlives the dialog, or is null
     };
     /// `locks` outlives it.
     AcquireDialog(Deployment* deployment, HeldLocks* locks, const Start& start, QWidget* parent = nullptr);
@@ -45,6 +49,7 @@ Q_SIGNALS:
 private:
     void build(const Start& start);
     void buildForm(const Start& start);
+    [[nodiscard]] QWidget* buildReason();
     void acquire();
     void take(const QByteArray& key);
     void send(const AcquireRequest& request);
@@ -53,6 +58,7 @@ private:
     void giveBack(const Result<AcquireGrant>& grant);
     void closeAbandoned(const Error& error);
     void showAnswer(const Result<AcquireGrant>& grant);
+    [[nodiscard]] QString adviceAfterRefusal(const Error& error) const;
     void showProgress();
     void growToFit();
     void setBusy(bool busy);
@@ -70,6 +76,7 @@ private:
     QComboBox* m_family;
     DurationEdit* m_ttl;
     DurationEdit* m_wait;
+    QLineEdit* m_reason;
     QCheckBox* m_fence;
     QCheckBox* m_renew;
     QWidget* m_waiting;

@@ -7,9 +7,11 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
+#include <QStringListModel>
 #include <QTimer>
 
 #include <utility>
@@ -43,6 +45,21 @@ KeyField::KeyField(Deployment* deployment, QWidget* parent)
         Q_EMIT edited();
     });
     connect(m_typing, &QTimer::timeout, this, [this] { look(0); });
+}
+
+void KeyField::completeWith(const std::function<QByteArrayList(const QByteArray& part)>& find)
+{
+    auto* names = new QStringListModel(this);
+    auto* completer = new QCompleter(names, this);
+    completer->setFilterMode(Qt::MatchContains);
+    m_edit->setCompleter(completer);
+    connect(m_edit, &QLineEdit::textEdited, this, [names, find](const QString& text) {
+        QStringList shown;
+        for (const QByteArrayList keys = find(text.toUtf8()); const QByteArray& key : keys)
+            shown += displayText(key);
+        shown.removeAll(text); // a list with nothing to add would swallow Enter
+        names->setStringList(shown);
+    });
 }
 
 void KeyField::setKey(const QByteArray& key)

@@ -23,6 +23,9 @@ class KeyField final : public QWidget {
 public:
     explicit KeyField(Deployment* deployment, QWidget* parent = nullptr);
 
+    /// Offers the keys that `find` returns for the typed text.
+    void completeWith(const std::function<QByteArrayList(const QByteArray& part)>& find);
+
     /// These bytes, whatever they look like, until something else is typed.
     void setKey(const QByteArray& key);
     void setDatabase(qint32 database); ///< where it is looked for; -1: that of the URI

@@ -6,6 +6,8 @@
 #include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connector.h"
+#include "locks/status/health.h"
+#include "memory/markfile.h"
 #include "operations/heldlocksquestion.h"
 
 namespace lockscope {
@@ -23,6 +25,14 @@ SavedConnection connectionToPropose(const ConnectionChoice& current, const Setti
     return connection;
 }
 
+/// Another server gets its own tab, unless this tab's connection does not work.
+bool mayReconnect(DeploymentTab& tab, const ConnectionChoice& choice)
+{
+    const bool isSameServer
+        = MarkFile::serverName(tab.connector().choice().masters()) == MarkFile::serverName(choice.masters());
+    return isSameServer || !tab.deployment() || tab.summary().health == Health::Disconnected;
+}
+
 } // namespace
 
 ConnectionDialogs::ConnectionDialogs(const DeploymentTab::Services& services, TabOpener openTab, QWidget* shell)
@@ -35,14 +45,7 @@ ConnectionDialogs::ConnectionDialogs(const DeploymentTab::Services& services, Ta
 
 void ConnectionDialogs::openForm(DeploymentTab* tab)
 {
-    if (tab)
-        afterHeldLocks(*tab->heldLocks(), tab, [this, tab] { showForm(tab); });
-    else
-        showForm(nullptr);
-}
 
-void ConnectionDialogs::showForm(DeploymentTab* tab)
-{
     Settings* settings = &m_services.settings;
     const Result<SavedConnections> book = m_services.book.load();
     // As a child of its tab, the form cannot outlive the tab.
@@ -60,9 +63,11 @@ void ConnectionDialogs::showForm(DeploymentTab* tab)
         [this, tab, settings](const ConnectionChoice& choice, const QString& note) {
             if (choice.savedName.isEmpty())
                 settings->setListenChoice(choice.listen);
-            Connector& connector = (tab ? tab : m_openTab())->connector();
-            connector.connectTo(choice);
-            connector.showPasswordNote(note);
+            DeploymentTab* target = tab && mayReconnect(*tab, choice) ? tab : m_openTab();
+            afterHeldLocks(*target->heldLocks(), target, [target, choice, note] {
+                target->connector().connectTo(choice);
+                target->connector().showPasswordNote(note);
+            });
         });
     m_form = form;
     form->open();
@@ -112,7 +117,7 @@ ConnectionsDialog* ConnectionDialogs::openSaved()
         connect(m_saved, &ConnectionsDialog::saved, this, &ConnectionDialogs::updateTabs);
         connect(m_saved, &ConnectionsDialog::otherRequested, this, [this] {
             m_saved->accept();
-            showForm(nullptr);
+            openForm(nullptr);
         });
     }
     m_saved->show();

@@ -27,7 +27,6 @@ public:
     void closeAll();
 
 private:
-    void showForm(DeploymentTab* tab);
     /// False: the form shows why the connection was not saved.
     [[nodiscard]] bool save(ConnectionEditor& form, const SavedConnection& connection) const;
     void updateTabs() const; ///< after the saved connections have changed

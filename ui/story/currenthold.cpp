@@ -16,6 +16,7 @@
 #include "locks/renewedtoken.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
+#include "reports/diagnosis/pagereport.h"
 #include "story/holdpicture.h"
 #include "story/periodcard.h"
 #include "table/lockrows.h"
@@ -279,6 +280,28 @@ void CurrentHold::refresh()
 bool CurrentHold::advisesOnProblem() const
 {
     return m_card->isVisible() && m_card->card().tone >= CardTone::Warning && !m_card->card().next.text.isEmpty();
+}
+
+QString CurrentHold::verdict() const { return isHidden() || m_card->isHidden() ? QString() : m_card->card().verdict; }
+
+void CurrentHold::addTo(PageReport& report) const
+{
+    if (isHidden())
+        return;
+    QStringList cause { m_sentence->text(), m_sentence->detail() };
+    if (m_card->isHidden()) {
+        report.sections += m_period->section();
+    } else {
+        const LockCard card = m_live->exportedCard();
+        const QString answer = card.reason.isEmpty() ? card.verdict : labeledPageLine(card.verdict, card.reason);
+        if (card.tone >= CardTone::Warning)
+            report.cause = QStringList { answer, card.next.text } + report.cause;
+        else
+            cause += QStringList { answer, card.next.text };
+        report.sections += cardSection(card);
+    }
+    report.cause += cause;
+    report.cause.removeAll(QString());
 }
 
 QString CurrentHold::warningText(const SharedLock& shown) const

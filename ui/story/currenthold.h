@@ -23,6 +23,7 @@ class PeriodCard;
 class Session;
 class Settings;
 struct HoldPicture;
+struct PageReport;
 
 /// The card on a lock's page, and the buttons that act on it. The buttons keep the
 /// hold with which the page was opened, so a release never passes to the next holder unnoticed. GUI thread.
@@ -45,6 +46,9 @@ public:
     void setSlowdownSource(const std::function<SlowdownNote(const ChartPeriod&)>& find) { m_slowdowns = find; }
     /// Whether the card is visible and advises what to do about a problem.
     [[nodiscard]] bool advisesOnProblem() const;
+    [[nodiscard]] QString verdict() const; ///< of the card of the hold; empty while that is not shown
+    /// Appends what the card says, with fingerprints in place of tokens.
+    void addTo(PageReport& report) const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;

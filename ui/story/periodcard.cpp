@@ -5,6 +5,7 @@
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "reports/diagnosis/pagereport.h"
 #include "story/holdpicture.h"
 #include "story/holdtext.h"
 
@@ -50,6 +51,14 @@ void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, co
     m_period->setText(picture.chart ? periodHoldsText(picture.figures.holds, period) : QString());
     m_rows = picture.chart ? periodFacts(picture, traced) : QList<FactRows::Row>();
     m_facts->setRows(m_rows);
+}
+
+PageSection PeriodCard::section() const
+{
+    PageSection section { m_period->text() };
+    for (const FactRows::Row& row : m_rows)
+        section.lines += labeledPageLine(row.title, row.value.line());
+    return section;
 }
 
 void PeriodCard::changeEvent(QEvent* event)

@@ -8,6 +8,7 @@ namespace lockscope {
 class Badge;
 struct HoldPicture;
 struct LockClients;
+struct PageSection;
 
 /// Describes the selected or visible period of a busy lock or of a group. GUI thread.
 class PeriodCard final : public QWidget {
@@ -20,6 +21,7 @@ public:
     void showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse);
     /// The badge above the card. A caller may move it into a header that lives as long as the card.
     [[nodiscard]] QWidget* stateBadge() const;
+    [[nodiscard]] PageSection section() const; ///< the figures, for an export
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/files/savefile.h"
 #include "card/cardview.h"
+#include "common/clipboard.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -20,6 +21,7 @@
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "problems/incidentfile.h"
+#include "reports/diagnosis/pagereport.h"
 #include "story/currenthold.h"
 #include "story/holdtext.h"
 #include "story/storyview.h"
@@ -133,10 +135,23 @@ QLayout* StoryPage::buildHeader()
         readAgain();
     });
 
-    auto* header = addParts(new QHBoxLayout, { back, { m_title, 1 }, m_trace->buttons(), m_since, buildExport() });
+    auto* header
+        = addParts(new QHBoxLayout, { back, { m_title, 1 }, m_trace->buttons(), m_since, buildCopy(), buildExport() });
     header->setContentsMargins(controlSpacing, controlSpacing, paneMargin, controlSpacing);
     header->setSpacing(controlSpacing);
     return header;
+}
+
+QWidget* StoryPage::buildCopy()
+{
+    auto* button = new QPushButton(tr("Copy"), this);
+    button->setObjectName(QStringLiteral("copyPage"));
+    button->setToolTip(tr("Copy what this page says, without tokens"));
+    connect(button, &QPushButton::clicked, this, [this] {
+        copyText(pageReportText(report()));
+        m_message->showMessage(Tone::Positive, tr("The page was copied as text."));
+    });
+    return button;
 }
 
 QWidget* StoryPage::buildExport()
@@ -146,7 +161,7 @@ QWidget* StoryPage::buildExport()
     menu->setObjectName(QStringLiteral("storyExport"));
     button->setMenu(menu);
 
-    QAction* history = menu->addAction(tr("&History as HTML or text…"), this, [this] {
+    menu->addAction(tr("T&his page as HTML or text…"), this, [this] {
         const SaveRequest request { tr("Export the history"), tr("HTML or text (*.html *.txt)"), QStringLiteral("html"),
             QStringLiteral("lock-history.html"), { m_reader->file() } };
         openSaveDialog(this, request, [this](const QString& file) { exportTo(file); });
@@ -170,8 +185,7 @@ QWidget* StoryPage::buildExport()
         addExport(tr("&Anonymized recording…"), m_holds, &HoldsPanel::chooseFile, true) };
     QAction* prefixes = menu->addAction(tr("Record token &prefixes…"), this, &StoryPage::preferencesWanted);
 
-    connect(menu, &QMenu::aboutToShow, this, [this, history, trace, names, recording, prefixes] {
-        history->setVisible(!m_locks.isEverything());
+    connect(menu, &QMenu::aboutToShow, this, [this, trace, names, recording, prefixes] {
         for (QAction* action : trace)
             action->setEnabled(m_trace->canSave());
         names->setEnabled(m_trace->showsTrace());
@@ -199,6 +213,7 @@ void StoryPage::wireSources()
         restart();
     });
     connect(m_current->findChild<CardView*>(), &CardView::cardShown, this, [this, advised = false]() mutable {
+        m_trace->setPageVerdict(m_current->verdict());
         const bool advises = m_current->advisesOnProblem();
         if (std::exchange(advised, advises) != advises)
             refresh();
@@ -279,6 +294,7 @@ void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint
     m_isPeriodRequested = periodMs != 0;
     m_isPresetChosen = false;
     m_isOpening = !locks.isEverything();
+    m_trace->setPageVerdict({});
 
     const qint64 usualMs = m_isOpened ? quietStoryMs : locks.isEverything() ? 60 * storyMinuteMs : m_usualMs;
     const qint64 ageMs = focusMs == 0 ? 0 : QDateTime::currentMSecsSinceEpoch() - focusMs;
@@ -580,12 +596,33 @@ void StoryPage::showCount()
         m_count->setText(HoldsPanel::tr("%Ln rows", nullptr, model->rowCount()));
 }
 
+PageReport StoryPage::report() const
+{
+    const LockChronicle& chronicle = m_lanes->chronicle();
+    const QStringList sentence { m_sentence->text(), m_sentence->detail() };
+    const bool isMistake = chronicle.urgency > Urgency::WorthChecking;
+    PageReport page { m_title->text(), isMistake ? sentence : QStringList() };
+    m_current->addTo(page);
+    if (!isMistake)
+        page.cause += sentence;
+    page.cause.removeAll(QString());
+
+    m_trace->addTo(page);
+    if (!m_lanes->isDense())
+        page.sections += storySection(chronicle);
+    for (const StoryEvent& event : chronicle.story)
+        page.keys += event.key;
+    if (m_locks.key)
+        page.keys += *m_locks.key;
+    return page;
+}
+
 void StoryPage::exportTo(const QString& file)
 {
-    QBuffer png;
-    m_lanes->grab().save(&png, "PNG");
-    if (const Status saved
-        = saveFile(file, chronicleFileContents(m_lanes->chronicle(), m_title->text(), png.data(), file)))
+    PageReport page = report();
+    if (QBuffer png(&page.png); !m_lanes->isHidden())
+        m_lanes->grab().save(&png, "PNG");
+    if (const Status saved = saveFile(file, pageReportFile(page, file)))
         m_message->showMessage(Tone::Positive, tr("The history was saved as %1.").arg(file));
     else
         m_message->showError(saved.error());

@@ -29,6 +29,7 @@ class Session;
 class Settings;
 class StoryView;
 class TracePanel;
+struct PageReport;
 
 /// What happened to a lock or a group: one sentence with its fix, and the chart, above the clients, the holds and
 /// the commands. For all locks, it has only the clients and the holds. It reads the history in a worker, and only while
@@ -88,7 +89,9 @@ private:
     static void writeChronicle(ChronicleJob& job);
 
     [[nodiscard]] QLayout* buildHeader();
+    [[nodiscard]] QWidget* buildCopy();
     [[nodiscard]] QWidget* buildExport();
+    [[nodiscard]] PageReport report() const;
     void buildTabs();
     void wireSources();
     void wireChart();

@@ -292,7 +292,7 @@ QWidget* OperationControl::makeAcquireDialog()
     const WatchStatus& status = m_context.session.status();
     const LockSubject::Lock lock
         = (m_toAcquire ? *m_toAcquire : m_subject.all()).locks.value(0, { {}, status.database });
-    AcquireDialog::Start start { lock.key, status.databases, lock.database };
+    AcquireDialog::Start start { lock.key, status.databases, lock.database, {}, m_table.model() };
     if (lock.hold) {
         start.hold = seenHoldOf(*lock.hold);
     } else if (const std::optional<SubjectLock> shown = m_subject.one()) {

@@ -32,7 +32,7 @@ struct PageBarEntry {
 
 constexpr std::array pageBarEntries {
     PageBarEntry { ActionId::FocusTable, ActionId::FocusTable, QT_TRANSLATE_NOOP("lockscope::PageBar", "Locks"), "lock",
-        "reference/window.md#locks" },
+        "watch-locks.md" },
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
         QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "warning", "reference/window.md#incidents" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",

@@ -8,6 +8,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/viewsetup.h"
 #include "reports/diagnosis/lockclients.h"
+#include "reports/diagnosis/pagereport.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -75,6 +76,21 @@ ClientTable::ClientTable(QWidget* parent)
 
     makeNote(m_notes);
     addParts(flushLayout<QVBoxLayout>(this), { m_explanation, m_rows, m_notes });
+}
+
+PageSection ClientTable::section() const
+{
+    PageSection section { tr("Clients"), { m_explanation->text(), m_notes->text() } };
+    section.lines.removeAll(QString());
+    for (int row = -1; row < m_rows->topLevelItemCount(); ++row) {
+        const QTreeWidgetItem* item = row < 0 ? m_rows->headerItem() : m_rows->topLevelItem(row);
+        QStringList& cells = section.table.emplace_back();
+        for (int column = 0; column < m_rows->columnCount(); ++column) {
+            if (!m_rows->isColumnHidden(column))
+                cells += item->text(column);
+        }
+    }
+    return section;
 }
 
 void ClientTable::showTable(const ClientList& list)

@@ -10,6 +10,7 @@ namespace lockscope {
 
 class MessageStrip;
 struct ClientList;
+struct PageSection;
 
 /// Who held the locks of one group and, if a trace shows it, who waited, with the explanation if there is one. It is as
 /// tall as its rows, because its page scrolls. GUI thread.
@@ -20,6 +21,7 @@ public:
 
     /// Keeps the current row, so that a running trace does not disturb the keyboard.
     void showTable(const ClientList& list);
+    [[nodiscard]] PageSection section() const; ///< what it shows, for an export
 
 private:
     MessageStrip* m_explanation;

@@ -54,12 +54,15 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     auto* texts = new QVBoxLayout;
     texts->setSpacing(8);
     m_actions->ignoreWindowShortcuts();
+    m_actions->omitCopy();
     addParts(texts, { { m_heading, 0, Qt::AlignLeading }, m_form, { m_actions, 0, Qt::AlignLeading } });
     m_columns->setContentsMargins(tightMargin, controlSpacing, tightMargin, paneMargin);
     m_columns->setSpacing(18);
     m_columns->addLayout(texts, 1);
     m_columns->addWidget(m_graph, 0, Qt::AlignVCenter);
 }
+
+QLabel* TraceFindingCard::labelOf(QLabel* field) const { return static_cast<QLabel*>(m_form->labelForField(field)); }
 
 void TraceFindingCard::setField(QLabel* field, const QString& text)
 {
@@ -102,6 +105,12 @@ void TraceFindingCard::showFinding(
             ? tr("%1 Occurrences: %2.").arg(finding.evidence, tracedCountText(finding.count, finding.isKeyCountExact))
             : finding.evidence);
     setField(m_keys, traceFindingKeysText(finding));
+    // Holding a lock is no mistake, and neither is waiting for it.
+    m_isAboutHold = finding.kind >= TraceFinding::Kind::SilentHolder && !ended;
+    m_asOfMs = asOfMs;
+    const bool isMistake = finding.kind < TraceFinding::Kind::SilentHolder;
+    labelOf(m_culprits)->setText(isMistake ? tr("Culprit") : tr("Holder"));
+    labelOf(m_victims)->setText(isMistake ? tr("Victim") : tr("Waiters"));
     setField(m_culprits, traceFindingClientsText(finding.clients, finding.hasMoreClients));
     setField(m_victims, traceFindingClientsText(finding.victims, finding.hasMoreVictims));
     setField(m_fix, finding.fix);
@@ -128,6 +137,7 @@ void TraceFindingCard::showFinding(
 void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target)
 {
     const Urgency urgency = urgencyOf(problem);
+    m_isAboutHold = false;
     m_tone = urgencyTone(urgency);
     m_heading->setState(m_tone, toneIcon(m_tone),
         urgency == Urgency::WorthChecking ? urgencyText(urgency) : problemTitle(problem.kind, urgency));
@@ -147,10 +157,27 @@ void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now, const
     update();
 }
 
-void TraceFindingCard::setPageKey(const std::optional<QByteArray>& key)
+PageSection TraceFindingCard::section() const
+{
+    PageSection section { m_heading->text() };
+    for (QLabel* field : { m_evidence, m_keys, m_culprits, m_victims, m_fix }) {
+        if (!field->text().isEmpty())
+            section.lines += labeledPageLine(labelOf(field)->text(), field->text());
+    }
+    return section;
+}
+
+void TraceFindingCard::setPageKey(const std::optional<QByteArray>& key, const QString& verdict)
 {
     const auto isOfPage = [&key](const LockSubject::Lock& lock) { return lock.key == key; };
-    m_actions->setHidden(std::ranges::any_of(m_actions->subject().locks, isOfPage));
+    const bool isOfPageLock = std::ranges::any_of(m_actions->subject().locks, isOfPage);
+    m_actions->setHidden(isOfPageLock);
+    if (isOfPageLock && m_isAboutHold && !verdict.isEmpty() && !m_heading->text().startsWith(verdict)) {
+        m_tone = Tone::Neutral;
+        m_heading->setState(m_tone, QStringLiteral("history"),
+            m_asOfMs == 0 ? tr("Seen by the trace") : tr("Seen by the trace at %1").arg(wallSecondText(m_asOfMs)));
+        setAccessibleName(m_heading->text());
+    }
     if (key && m_keys->text() == displayText(*key))
         setField(m_keys, {});
 }

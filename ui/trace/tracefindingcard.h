@@ -4,6 +4,7 @@
 #include "common/style/theme.h"
 #include "connections/suggestedcommand.h"
 #include "locks/evidence/tracereport.h"
+#include "reports/diagnosis/pagereport.h"
 
 #include <QWidget>
 
@@ -30,7 +31,9 @@ public:
     /// For a problem without a finding or a hold. `now` is the time of its report.
     void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
     /// A finding about the lock of the page has no buttons, because the page has them. Call it after each change.
-    void setPageKey(const std::optional<QByteArray>& key);
+    /// `verdict` is that of the page's card, or empty. The finding then shows no other verdict on that lock's hold.
+    void setPageKey(const std::optional<QByteArray>& key, const QString& verdict = {});
+    [[nodiscard]] PageSection section() const; ///< what the card says, for an export
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,9 +41,12 @@ protected:
 
 private:
     void showHeading(const TraceFinding& finding, const Problem* ended, qint64 asOfMs);
+    [[nodiscard]] QLabel* labelOf(QLabel* field) const;
     void setField(QLabel* field, const QString& text);
 
     Tone m_tone = Tone::Info;
+    bool m_isAboutHold = false; // a finding about a hold that has not ended
+    qint64 m_asOfMs = 0;
     Badge* m_heading;
     QLabel* m_evidence;
     QLabel* m_keys;

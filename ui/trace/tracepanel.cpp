@@ -2,11 +2,13 @@
 #include "trace/tracepanel.h"
 
 #include "assessment/endedfinding.h"
+#include "assessment/traceproblems.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
+#include "card/factrows.h"
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
 #include "common/session.h"
@@ -23,6 +25,7 @@
 #include "deployment/evidencekeeper.h"
 #include "locks/lockrecord.h"
 #include "problemlines/overruledfinding.h"
+#include "reports/diagnosis/pagereport.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -35,6 +38,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QToolButton>
+#include <utility>
 
 namespace lockscope {
 
@@ -159,6 +163,34 @@ void TracePanel::setHolds(const SharedHoldChart& chart, const HoldPeriod& figure
     refreshControls();
 }
 
+void TracePanel::setPageVerdict(const QString& verdict)
+{
+    if (std::exchange(m_pageVerdict, verdict) != verdict)
+        refreshReport();
+}
+
+void TracePanel::addTo(PageReport& report) const
+{
+    QList<PageSection> tables;
+    for (const ClientTable* table : m_tables)
+        tables += table->section();
+    if (!tables.isEmpty())
+        tables.first().lines.prepend(originText());
+    QList<PageSection> findings;
+    for (const TraceFindingCard* card : m_cards)
+        findings += card->section();
+    const bool isProblemFirst = m_resultColumn->direction() == QBoxLayout::BottomToTop;
+    report.sections += isProblemFirst ? findings + tables : tables + findings;
+
+    const TraceReport* trace = shownReport();
+    if (!trace)
+        return;
+    if (const QString coverage = traceCoverageText(*trace); !coverage.isEmpty())
+        report.sections.append({ .lines = { coverage } });
+    for (const TracedLock& lock : trace->locks)
+        report.keys += lock.key;
+}
+
 bool TracePanel::canSave() const { return shownReport() && shownReport()->isFinal; }
 
 bool TracePanel::isSelected(qint32 database, const QList<QByteArray>& keys) const
@@ -205,6 +237,15 @@ const TraceReport* TracePanel::shownReport() const
     return isOfTheseLocks ? &*report : nullptr;
 }
 
+QString TracePanel::ageNote() const
+{
+    const TraceReport* report = shownReport();
+    if (!report || !report->isFinal || m_clients.lists.isEmpty())
+        return {};
+    const qint64 untilMs = m_trace.flow().reportStart().toMSecsSinceEpoch() + report->durationMs;
+    return oldClientsNote(untilMs, m_session.clock().wallNow().toMSecsSinceEpoch());
+}
+
 QString TracePanel::originText() const
 {
     if (const TraceFlow& flow = m_trace.flow(); flow.step() == TraceFlow::Step::Running) {
@@ -226,7 +267,9 @@ QString TracePanel::originText() const
                                          .arg(displayText(*key, longestTracePanelKey), from, until)
                                    : tr("Traced from %1 to %2.").arg(from, until);
         const bool isTableRecorded = m_clients.lists.isEmpty() && !m_tables.isEmpty();
-        return isTableRecorded ? tr("%1 The table shows the recorded holds, and not this trace.").arg(origin) : origin;
+        if (isTableRecorded)
+            return tr("%1 The table shows the recorded holds, and not this trace.").arg(origin);
+        return QString(origin + u' ' + ageNote()).trimmed();
     }
 
     if (const QString refusal = m_trace.refusal(); !refusal.isEmpty())
@@ -244,6 +287,7 @@ void TracePanel::refreshControls()
     m_stop->setVisible(isRunning);
     m_find->setEnabled(m_trace.refusal().isEmpty() && !isRunning);
     m_origin->setText(originText());
+    setTextTone(*m_origin, ageNote().isEmpty() ? CardTone::Muted : CardTone::Warning);
 
     // On an empty tab, the explanation is in the middle.
     const bool isEmpty = !isRunning && !shownReport() && m_tables.isEmpty();
@@ -388,7 +432,7 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
         } else {
             m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
         }
-        m_cards.at(i)->setPageKey(m_locks.key);
+        m_cards.at(i)->setPageKey(m_locks.key, m_pageVerdict);
     }
     m_moreFindings->setText(
         tr("Findings not shown: %1. Export the trace to see all findings.").arg(findings.size() - count));
@@ -440,7 +484,9 @@ void TracePanel::exportTo(const QString& path)
     if (!report)
         return m_message->showMessage(Tone::Danger, tr("There is no report to save. Click Diagnose first."));
     const bool isHtml = path.endsWith(u".html", Qt::CaseInsensitive) || path.endsWith(u".htm", Qt::CaseInsensitive);
-    const Status saved = saveFile(path, isHtml ? traceToHtml(*report) : QByteArray(traceToJson(*report) + '\n'));
+    const Status saved = saveFile(path,
+        isHtml ? traceToHtml(*report, problemsBeyondFindings(*report), m_clients.sentence)
+               : QByteArray(traceToJson(*report) + '\n'));
     if (saved)
         m_message->showMessage(Tone::Positive, tr("Saved the report as %1.").arg(path));
     else

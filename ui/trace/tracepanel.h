@@ -20,6 +20,7 @@ class MessageStrip;
 class Session;
 class SessionTrace;
 class TraceFindingCard;
+struct PageReport;
 struct Problem;
 
 /// The clients and findings of some locks in the session's trace, and the buttons that ask for a new trace and stop
@@ -41,6 +42,10 @@ public:
     [[nodiscard]] bool hasDeadlock() const; ///< among the findings about these locks
     /// Whether a finding that has not ended is shown with a fix that `advice` contains.
     [[nodiscard]] bool givesAdvice(const QString& advice) const;
+    /// The verdict that the page's card shows for its lock; empty if it shows none.
+    void setPageVerdict(const QString& verdict);
+    /// Appends the tables and the findings, in the order in which they are shown.
+    void addTo(PageReport& report) const;
     [[nodiscard]] bool canSave() const;
     /// Asks for a file's name, and calls exportTo().
     void askForFile(bool isHtml);
@@ -69,6 +74,7 @@ private:
     void markOfferedKey();
     [[nodiscard]] const TraceReport* shownReport() const;
     [[nodiscard]] bool isSelected(qint32 database, const QList<QByteArray>& keys) const;
+    [[nodiscard]] QString ageNote() const; ///< empty unless the table of clients is old
     [[nodiscard]] QString originText() const;
     void refreshControls();
     void refreshReport();
@@ -85,6 +91,7 @@ private:
     HoldPeriod m_figures;
     LockClients m_clients;
     QString m_namesFile;
+    QString m_pageVerdict;
     QList<quint64> m_marked; // TracedLock::id
     QStringList m_fixes; // of the current findings that are shown
     QWidget* m_buttons;

@@ -54,6 +54,9 @@ struct CardEvidence {
     bool isDecisive = false; ///< the verdict cannot be understood without it, so even a brief layout shows it
     bool isVerbatim = false; ///< commands, which must not be wrapped
     EvidenceTopic topic = EvidenceTopic::Other;
+    /// The same as a short table, for a layout that has columns; usually empty. The first row is the header, and a row
+    /// of one cell is a note.
+    QList<QStringList> table {};
 
     friend bool operator==(const CardEvidence&, const CardEvidence&) = default;
 };

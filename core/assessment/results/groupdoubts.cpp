@@ -17,6 +17,7 @@
 #include "locks/names/keypattern.h"
 #include "locks/names/leadername.h"
 #include "locks/names/namewords.h"
+#include "locks/ownholds.h"
 
 #include <QSet>
 
@@ -305,6 +306,8 @@ bool makesRunsSkip(const GroupCase& group, const LockRecord& lock, SteadyTime no
 
 bool isHoldExcused(const GroupCase& group, const LockRecord& lock, const Lead& hold, SteadyTime now)
 {
+    if (isOwnHold(lock))
+        return true;
     if (makesRunsSkip(group, lock, now))
         return false;
     const KnownRole role = roleOf(lock);

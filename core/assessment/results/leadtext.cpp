@@ -194,7 +194,7 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
                  .arg(age);
     if (!lead.isAgeProven)
-        facts += LeadWords::tr("That time is unproven.");
+        facts += LeadWords::tr("The hold may be younger, because its start was not observed.");
     if (!lead.name.isEmpty())
         facts += LeadWords::tr("Name: %1.").arg(lead.name);
     if (lead.total > 0)

@@ -15,6 +15,7 @@ struct LibraryDefect {
     const char* family;
     const char* defect; ///< context lockscope::Doctor
     bool onlyByScript = false; ///< its locks look like those of others
+    bool needsRedlock = false; ///< the defect does not affect a single master
 };
 
 constexpr const char* comesBack = QT_TRANSLATE_NOOP(
@@ -59,7 +60,8 @@ constexpr std::array defects {
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "recreates a Redlock lock on any master that has lost it. As a result, a force-released lock can reappear "
-            "if a majority of the masters still have it") },
+            "if a majority of the masters still have it"),
+        false, true },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
@@ -96,7 +98,7 @@ public:
         for (const LibraryDefect& entry : defects) {
             const FamilyId family = registry.byName(entry.family);
             const bool isHere = byScript.contains(family) || (byLocks.contains(family) && !entry.onlyByScript);
-            if (family == FamilyId::None || !isHere)
+            if (family == FamilyId::None || !isHere || (entry.needsRedlock && !all.scope.isQuorumGroup))
                 continue;
             tell(registry, family, byScript.contains(family), entry.defect, findings);
             found = true;

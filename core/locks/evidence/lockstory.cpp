@@ -23,6 +23,7 @@ struct StoryWindow {
     qint64 fromMs = 0;
     qint64 untilMs = 0;
     bool beginsWithHold = false;
+    bool beginsWithAcquisition = false;
     /// Where the other account tells the starts of the holds that last until `fromMs`. A key can have several holders.
     QList<qsizetype> openHolds {};
 
@@ -44,6 +45,7 @@ StoryWindows storyWindowsOf(const LockStory& story, qint64 leastUntilMs)
         if (window.fromMs == 0 || event.atMs < window.fromMs) {
             window.fromMs = event.atMs;
             window.beginsWithHold = event.step <= StoryStep::Acquired;
+            window.beginsWithAcquisition = event.step == StoryStep::Acquired;
         }
         window.untilMs = std::max({ window.untilMs, leastUntilMs, event.atMs, event.untilMs });
     }
@@ -70,6 +72,19 @@ qsizetype takeOpenHold(QList<qsizetype>& open, const StoryEvent& event)
     return event.step == StoryStep::Found ? open.takeFirst() : open.takeLast();
 }
 
+/// Whether `event` is the late report of the ending that made way for the window's first hold. The preferred account
+/// may begin after that ending.
+bool endsPredecessor(const StoryWindow& window, const LockStory& told, const StoryEvent& event)
+{
+    const bool isEnding
+        = event.step == StoryStep::Released || event.step == StoryStep::Expired || event.step == StoryStep::Ended;
+    const auto isEarlierHold = [&](qsizetype start) {
+        return told[start].client == event.client && window.fromMs - told[start].atMs > storySkewMs;
+    };
+    return isEnding && window.beginsWithAcquisition && event.atMs <= window.fromMs + storyLagMs
+        && std::ranges::any_of(window.openHolds, isEarlierHold);
+}
+
 /// Sets StoryWindow::openHolds to positions in the result.
 LockStory eventsOutsideOf(StoryWindows& windows, const LockStory& all)
 {
@@ -78,6 +93,10 @@ LockStory eventsOutsideOf(StoryWindows& windows, const LockStory& all)
         const auto window = windows.find({ event.database, event.key });
         if (window != windows.end() && window->follows(event)) {
             followOpenHolds(window->openHolds, story, event);
+        } else if (window != windows.end() && endsPredecessor(*window, story, event)) {
+            followOpenHolds(window->openHolds, story, event);
+            story.emplace_back(event).atMs = window->fromMs;
+            continue;
         } else if (window != windows.end() && event.atMs <= window->untilMs + storyLagMs
             && event.step != StoryStep::Forced && !isRestore(event)) {
             continue; // only the audit log identifies a force-release or a restore

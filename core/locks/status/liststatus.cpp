@@ -63,7 +63,8 @@ ListStatus listStatusAfterScan(const WatchStatus& status)
         = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
     if (detectsChanges) {
         return { ListStatus::Gap::None,
-            status.sampledOut > 0 ? ListStatusText::tr("Live · similar keys sampled") : ListStatusText::tr("Live") };
+            status.sampledOut > 0 ? ListStatusText::tr("Live · large key groups are only spot-checked")
+                                  : ListStatusText::tr("Live") };
     }
 
     if (status.pollInterval.count() <= 0)

@@ -6,11 +6,13 @@
 #include "families/model/lockscripts.h"
 #include "families/ownlocks.h"
 #include "locks/fencing.h"
+#include "locks/ownholds.h"
 #include "operations/execute/holdeffects.h"
 #include "operations/execute/leftoverrelease.h"
 #include "operations/execute/lockcleanup.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/execute/sidekeyscript.h"
+#include "operations/execute/turnwatch.h"
 #include "operations/model/leftovernote.h"
 #include "operations/model/operationtext.h"
 #include "redis/link/linkwaiter.h"
@@ -133,8 +135,11 @@ AcquireFlow::AcquireFlow(QList<Connection*> masters, const Clock& clock, const F
     , m_request(request)
     , m_handler(std::move(handler))
     , m_isOwnToken(request.token.isEmpty())
+    , m_turn(new TurnWatch(m_masters, clock, request.key, this))
 {
-    setUpSingleShot(m_pause, this, &AcquireFlow::begin);
+    setUpSingleShot(m_pause, this, &AcquireFlow::endPause);
+    connect(m_turn, &TurnWatch::polled, this, &AcquireFlow::onPolled);
+    connect(m_turn, &TurnWatch::released, this, &AcquireFlow::onReleaseAnnounced);
     setUpSingleShot(m_patience, this, &AcquireFlow::onPatienceOver);
 }
 
@@ -199,6 +204,7 @@ void AcquireFlow::plan()
     m_plan = std::move(*planned);
     if (!m_heldOn)
         return begin();
+    watchForTurn();
     m_state = State::Pausing;
     m_pause.start(std::max(std::chrono::ceil<Milliseconds>(m_nextTryAt - m_clock.now()), 0ms));
 }
@@ -208,7 +214,7 @@ void AcquireFlow::cancel()
     if (std::exchange(m_isCancelled, true))
         return;
     m_cancelDeadline = m_clock.now() + LockCleanup::cancelPatience;
-    if (m_state == State::Pausing || m_state == State::Checking) {
+    if (m_state == State::Pausing || m_state == State::Polling || m_state == State::Checking) {
         m_pause.stop();
         reportFailure(makeError(ErrorKind::Cancelled));
         drain();
@@ -264,6 +270,10 @@ void AcquireFlow::attempt()
     // A new one for every try: what is still to be released of the last one must not meet this one.
     if (m_isOwnToken)
         m_request.token = newOwnToken(m_request, m_plan, m_fence);
+    // The watch may list the hold before the reply arrives.
+    if (m_isOwnToken && m_request.isAttended)
+        noteOwnHold(m_request.token);
+    m_isWoken = false;
     const QByteArray ttl = QByteArray::number(m_request.ttl.count());
     QuorumRound::Question question;
     question.timeout = roundTime(m_request.ttl, m_masters.size());
@@ -332,6 +342,10 @@ void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
         m_fence = numberBeyond(answers);
     const auto taken = std::ranges::find(answers, NodeVote::Taken, &RoundAnswer::vote);
     m_heldOn = taken == answers.end() ? nullptr : m_masters.at(taken - answers.begin());
+    if (m_heldOn)
+        m_turn->noteRefusal();
+    if (m_isOwnToken && m_request.isAttended)
+        forgetOwnHold(m_request.token);
 
     m_awaited = 0;
     const bool isShared = isTokenOfMany(m_request.token);
@@ -400,18 +414,65 @@ void AcquireFlow::tryAgainOrReport()
         m_error = makeError(ErrorKind::Cancelled);
     else if (isStale && ++m_staleTries <= mostStaleTries)
         return begin();
+    pause();
+}
+
+/// Ends the request instead if its time is over, or if waiting cannot help.
+void AcquireFlow::pause()
+{
     const auto left = std::chrono::ceil<Milliseconds>(m_giveUpAt - m_clock.now());
-    if (left > 0ms && mayChange(m_error.kind)) {
-        m_state = State::Pausing;
-        m_staleTries = 0;
-        const Milliseconds pause(QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
-        m_nextTryAt = m_clock.now() + std::min(pause, left);
-        if (m_heldOn && !m_evidence.hold)
-            return check(*m_heldOn, { .key = m_request.key, .readsHold = true });
-        return m_pause.start(std::min(pause, left));
+    if (left <= 0ms || !mayChange(m_error.kind)) {
+        if (m_error.kind == ErrorKind::Taken)
+            m_error.lostHandovers = m_turn->handovers();
+        reportFailure(m_error);
+        return drain();
     }
-    reportFailure(m_error);
-    drain();
+
+    m_state = State::Pausing;
+    m_staleTries = 0;
+    const Milliseconds length(m_isWoken ? 0 : QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
+    m_nextTryAt = m_clock.now() + std::min(length, left);
+    if (m_heldOn && !m_evidence.hold)
+        return check(*m_heldOn, { .key = m_request.key, .readsHold = true });
+    watchForTurn();
+    m_pause.start(std::min(length, left));
+}
+
+void AcquireFlow::watchForTurn()
+{
+    const std::optional<SeenHold>& hold = m_evidence.hold ? m_evidence.hold : m_evidence.formerHold;
+    const FamilyId seen = hold ? hold->family : FamilyId::None;
+    const FamilyId library
+        = seen != FamilyId::None || m_request.family.isEmpty() ? seen : m_registry.byName(m_request.family);
+    if (m_heldOn && library != FamilyId::None)
+        m_turn->listen(*m_heldOn, m_registry.family(library));
+}
+
+void AcquireFlow::endPause()
+{
+    if (m_isWoken || !m_heldOn)
+        return begin();
+    m_state = State::Polling;
+    m_turn->poll(m_evidence.hold ? m_evidence.hold->type : KeyType::Other, roundTime(m_request.ttl, m_masters.size()));
+}
+
+void AcquireFlow::onPolled(bool mayBeFree)
+{
+    if (m_state != State::Polling)
+        return;
+    if (mayBeFree)
+        begin();
+    else
+        pause();
+}
+
+void AcquireFlow::onReleaseAnnounced()
+{
+    m_isWoken = true;
+    if (m_state != State::Pausing && m_state != State::Polling)
+        return;
+    m_pause.stop();
+    begin();
 }
 
 void AcquireFlow::reportUnanswered()

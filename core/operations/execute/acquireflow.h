@@ -11,6 +11,8 @@
 
 namespace lockscope {
 
+class TurnWatch;
+
 /// What is left of a TTL for the holder to rely on: less the time since `sentAt`, and less the drift of the clocks: 1 %
 /// and, on one server, 2 ms; on several masters as redsync counts it.
 [[nodiscard]] Milliseconds remainingValidity(
@@ -26,9 +28,9 @@ struct AcquireLeftover {
 };
 
 /// One acquire, on one server or on a quorum: (Checking →) (Counting →) Trying → Done where a quorum gave it in time;
-/// otherwise Undoing → Pausing and again, as long as the request waits. What an unheard master may have kept is
-/// released there when it can be heard again (Draining), after the caller has the answer. The handler is called exactly
-/// once, at the latest by the destructor.
+/// otherwise Undoing → Pausing, and Polling until the lock may be free, as long as the request waits. What an unheard
+/// master may have kept is released there when it can be heard again (Draining), after the caller has the answer. The
+/// handler is called exactly once, at the latest by the destructor.
 class AcquireFlow final : public QObject {
     Q_OBJECT
 public:
@@ -49,11 +51,16 @@ Q_SIGNALS:
     void finished(); ///< the handler was called and nothing is left to release
 
 private:
-    enum class State : quint8 { Checking, Counting, Trying, Undoing, Pausing, Draining, Done };
+    enum class State : quint8 { Checking, Counting, Trying, Undoing, Pausing, Polling, Draining, Done };
 
     void check(Connection& master, const OwnLockQuestion& question);
     void plan();
     void begin();
+    void pause();
+    void watchForTurn();
+    void endPause();
+    void onPolled(bool mayBeFree);
+    void onReleaseAnnounced();
     void count();
     void onCounted(const std::vector<RoundAnswer>& answers);
     void attempt();
@@ -80,6 +87,8 @@ private:
     bool m_isCancelled = false;
     bool m_isStale = false; // the last try came with a fencing number that somebody else has had meanwhile
     Connection* m_heldOn = nullptr; // a master on which the last try found a holder
+    TurnWatch* m_turn; // a child
+    bool m_isWoken = false; // a release was announced after the last try was sent
     OwnLockEvidence m_evidence;
     OwnLockPlan m_plan;
     SteadyTime m_nextTryAt {};

@@ -64,6 +64,7 @@ struct AcquireRequest {
     LibraryCheck check = LibraryCheck::None;
     std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
     bool isQuiet = false; ///< see OwnLockWish::isQuiet
+    bool isAttended = false; ///< an operator watches the hold in this process; see locks/ownholds.h
 };
 /// When a hold expires on its server, as far as the round trip of its last write allows to tell.
 struct DeadlineRange {

@@ -386,6 +386,8 @@ Connection::State Connection::state() const { return d->link.state(); }
 
 const ConnectionSpec& Connection::spec() const { return d->link.spec(); }
 
+std::shared_ptr<const CommandGate> Connection::gate() const { return d->link.gate(); }
+
 bool Connection::findsClosedCommands() const { return d->link.options().findsClosedCommands; }
 
 std::optional<ServerTraits> Connection::traits() const { return isReady() ? d->traits : std::nullopt; }

@@ -2,6 +2,7 @@
 #include "reports/diagnosis/holdchart.h"
 
 #include "reports/diagnosis/lockclients.h"
+#include "reports/diagnosis/mutexstory.h"
 #include "reports/diagnosis/storyparties.h"
 
 #include <algorithm>
@@ -9,6 +10,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -36,6 +38,7 @@ struct ChartParties {
     std::vector<quint32> ofHold {}; ///< by LockHistory::intervals
     std::vector<quint32> ofTraced {}; ///< by HoldChart::traced
     QSet<std::pair<qint32, QByteArray>> tracedKeys {}; ///< of which the trace has every hold
+    QHash<std::pair<qint32, QByteArray>, std::vector<size_t>> tracedByKey {}; ///< positions in HoldChart::traced
 
     quint32 numberOf(const StoryParty& party)
     {
@@ -74,6 +77,7 @@ void addTracedChartGroup(
 
     for (const ClientHold& hold : timeline.holds) {
         if (isSelected[size_t(hold.key)]) {
+            found.tracedByKey[{ group.database, timeline.keys[hold.key] }].push_back(chart.traced.size());
             chart.traced.push_back({ hold.fromMs, hold.lengthMs });
             found.ofTraced.push_back(partyOf[size_t(hold.client)]);
         }
@@ -113,6 +117,68 @@ void addRecordedChartParties(const HoldChart& chart, const PartyFinder& finder, 
     }
 }
 
+qint64 sharedChartMs(const HeldInterval& held, const LaneHold& traced)
+{
+    return std::min(held.untilMs, traced.fromMs + traced.lengthMs) - std::max(held.fromMs, traced.fromMs);
+}
+
+/// `meeting` are the traced holds of the same mutex that overlap a recorded hold. One of them may be that hold, whose
+/// holder the trace knows better. The others are its neighbors, and yield to it.
+void reconcileChartHold(size_t recorded, std::span<const size_t> meeting, ChartParties& found, HoldChart& chart)
+{
+    const HeldInterval& held = chart.history->intervals[recorded];
+    quint32& party = found.ofHold[recorded];
+    --found.counts[party];
+    const bool isWithinTrace = held.fromMs >= chart.tracedPeriod.fromMs && held.untilMs < chart.tracedPeriod.untilMs;
+    if (isWithinTrace && chartMarkOf(held) == HoldMark::Ordinary) {
+        party = ChartParties::replaced;
+        return;
+    }
+
+    const auto sharedMs = [&](size_t traced) { return sharedChartMs(held, chart.traced[traced]); };
+    const size_t closest = *std::ranges::max_element(meeting, {}, sharedMs);
+    if (2 * sharedMs(closest) >= std::min(chart.traced[closest].lengthMs, held.lengthMs()))
+        party = found.ofTraced[closest];
+    ++found.counts[party];
+
+    for (const size_t other : meeting) {
+        LaneHold& hold = chart.traced[other];
+        const qint64 untilMs = hold.fromMs + hold.lengthMs;
+        if (found.ofTraced[other] == party)
+            continue;
+        if (hold.fromMs < held.fromMs) {
+            hold.lengthMs = held.fromMs - hold.fromMs;
+        } else {
+            hold.fromMs = held.untilMs;
+            hold.lengthMs = std::max<qint64>(untilMs - held.untilMs, 0);
+        }
+    }
+}
+
+/// A hold that outlasts the trace, or has a mark, is drawn from both sources, but must not get two holders.
+void reconcileChartHolds(ChartParties& found, HoldChart& chart)
+{
+    const LockHistory& history = *chart.history;
+    const MutexKeys mutexes = mutexKeysOf(history);
+    const auto startOf = [&chart](size_t traced) { return chart.traced[traced].fromMs; };
+    const auto endOf = [&chart](size_t traced) { return chart.traced[traced].fromMs + chart.traced[traced].lengthMs; };
+    for (std::vector<size_t>& holds : found.tracedByKey)
+        std::ranges::sort(holds, {}, startOf);
+
+    for (size_t i = 0; i < history.intervals.size(); ++i) {
+        const HeldInterval& held = history.intervals[i];
+        const std::pair lock(history.locks[held.lock].database, history.locks[held.lock].key);
+        const auto traced = found.tracedByKey.constFind(lock);
+        if (found.ofHold[i] == ChartParties::replaced || traced == found.tracedByKey.constEnd()
+            || !mutexes.contains(lock))
+            continue;
+        const auto first = std::ranges::upper_bound(*traced, held.fromMs, {}, endOf);
+        const auto last = std::find_if(first, traced->end(), [&](size_t one) { return startOf(one) >= held.untilMs; });
+        if (first != last)
+            reconcileChartHold(i, { first, last }, found, chart);
+    }
+}
+
 /// Also sets `traced` and `tracedPeriod` of the chart.
 ChartParties chartPartiesOf(HoldChart& chart, const TraceReport* trace, const LockSelection& locks)
 {
@@ -132,6 +198,8 @@ ChartParties chartPartiesOf(HoldChart& chart, const TraceReport* trace, const Lo
     }
 
     addRecordedChartParties(chart, finder, found);
+    if (!chart.traced.empty())
+        reconcileChartHolds(found, chart);
     return found;
 }
 
@@ -140,8 +208,10 @@ std::vector<quint8> arrangeChartLanes(const ChartParties& found, const QList<Sto
 {
     constexpr size_t mostNamed = mostStoryLanes - 2;
     std::vector<quint32> named;
-    for (quint32 party = 1; party < found.counts.size(); ++party)
-        named.push_back(party);
+    for (quint32 party = 1; party < found.counts.size(); ++party) {
+        if (party <= found.tracedCount || found.counts[party] > 0)
+            named.push_back(party);
+    }
 
     const bool hasOthers = named.size() > mostNamed;
     if (hasOthers) {

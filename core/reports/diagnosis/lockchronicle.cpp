@@ -13,6 +13,7 @@
 #include "recording/historytext.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/holdchart.h"
+#include "reports/diagnosis/mutexstory.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyparties.h"
 #include "watch/discovery/keytemplate.h"
@@ -362,6 +363,8 @@ void ChronicleWriter::addTraces()
     });
     m_result.story += ofFields;
     orderStory(m_result.story);
+    if (m_sources.history)
+        m_result.story = withOneHolderAtATime(m_result.story, mutexKeysOf(*m_sources.history) - m_keysOfSeveralLocks);
 
     if (isTraceShown)
         addTracedWaiters(*trace);
@@ -668,21 +671,6 @@ LockSelection selectionOfKeys(const QByteArrayList& keys, qint32 database)
     else
         std::ranges::transform(keys, std::back_inserter(selection.matches), globEscaped);
     return selection;
-}
-
-QByteArray chronicleFileContents(
-    const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName)
-{
-    const QString events = storyLines(chronicle.story, chronicle.story.size()).join(u'\n');
-    if (!fileName.endsWith(u".html", Qt::CaseInsensitive) && !fileName.endsWith(u".htm", Qt::CaseInsensitive))
-        return QStringList { title, chronicle.sentence, events, chronicle.fix }.join(u"\n\n").trimmed().toUtf8() + '\n';
-    return QStringLiteral("<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>%1</title>\n"
-                          "<body style=\"font-family: sans-serif\">\n<h1>%1</h1>\n<p><strong>%2</strong></p>\n"
-                          "<img alt=\"\" style=\"max-width: 100%\" src=\"data:image/png;base64,%3\">\n<p>%4</p>\n"
-                          "<pre>%5</pre>\n")
-        .arg(title.toHtmlEscaped(), chronicle.sentence.toHtmlEscaped(), QString::fromLatin1(png.toBase64()),
-            chronicle.fix.toHtmlEscaped(), events.toHtmlEscaped())
-        .toUtf8();
 }
 
 } // namespace lockscope

@@ -52,8 +52,4 @@ struct LockChronicle {
 /// Selects exactly these keys; without any, all locks.
 [[nodiscard]] LockSelection selectionOfKeys(const QByteArrayList& keys, qint32 database);
 
-/// An HTML page for a name that ends in `.html` or `.htm`, and otherwise plain text. `png` is a picture of the lanes.
-[[nodiscard]] QByteArray chronicleFileContents(
-    const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName);
-
 } // namespace lockscope

@@ -247,6 +247,16 @@ LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& pro
     return clients;
 }
 
+QString oldClientsNote(qint64 untilMs, qint64 nowMs)
+{
+    constexpr std::chrono::minutes oldestCurrentTable { 1 };
+    const Milliseconds age(nowMs - untilMs);
+    if (age < oldestCurrentTable)
+        return {};
+    return LockClientsText::tr("This table is %n minutes old. Click Diagnose to see the current clients.", nullptr,
+        int(std::chrono::floor<std::chrono::minutes>(age).count()));
+}
+
 ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer)
 {
     const auto allHeldMs = sumBy<qint64>(figures.byLane, &LaneFigures::heldMs);

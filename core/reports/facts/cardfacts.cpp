@@ -42,8 +42,10 @@ QList<CardEvidence> evidenceOfSheet(const FactSheet& sheet, bool isFull)
         else if (line.part == FactPart::Lease && sheet.hold && sheet.lease)
             text = sheet.lease->command;
 
-        if (!text.isEmpty())
-            evidence.append(factEvidence(line.part, text, isPartDecisive(sheet, line.part)));
+        if (text.isEmpty())
+            continue;
+        evidence.append(factEvidence(line.part, text, isPartDecisive(sheet, line.part)));
+        evidence.last().table = factTable(sheet, line.part);
     }
     return evidence;
 }

@@ -217,6 +217,22 @@ QList<KeyAccess> applicationAccesses(const KeyActivity& activity)
     return accesses;
 }
 
+QStringList clientsFactsNotes(const FactSheet& sheet, const KeyActivity& activity, const QList<KeyAccess>& accesses)
+{
+    QStringList lines;
+    if (accesses.size() < activity.accesses.size())
+        lines += FactWords::tr("reads that may be Lockscope's own are not listed");
+    else if (activity.mayIncludeLockscope && !accesses.isEmpty())
+        lines += FactWords::tr("may include Lockscope's own reads");
+
+    // The clients of an earlier hold must not read as those of the present one. A running trace lags by less than 1 s.
+    const qint64 ageMs = sheet.takenAtMs - activity.untilMs;
+    const bool predatesHold = sheet.holder && sheet.holder->heldMs < ageMs && ageMs >= 1000;
+    if (predatesHold || Milliseconds(ageMs) > threshold::freshWaiters)
+        lines += FactWords::tr("traced until %1 ago").arg(factAge(ageMs));
+    return lines;
+}
+
 QString clientsFactsText(const FactSheet& sheet, const KeyActivity& activity, bool isEachListed)
 {
     const QList<KeyAccess> accesses = applicationAccesses(activity);
@@ -228,26 +244,64 @@ QString clientsFactsText(const FactSheet& sheet, const KeyActivity& activity, bo
     for (qsizetype i = 0; isEachListed && i < accesses.size(); ++i)
         lines += keyAccessText(accesses.at(i));
 
-    if (accesses.size() < activity.accesses.size())
-        lines += FactWords::tr("reads that may be Lockscope's own are not listed");
-    else if (activity.mayIncludeLockscope && !accesses.isEmpty())
-        lines += FactWords::tr("may include Lockscope's own reads");
-
-    // The clients of an earlier hold must not read as those of the present one. A running trace lags by less than 1 s.
-    const qint64 ageMs = sheet.takenAtMs - activity.untilMs;
-    const bool predatesHold = sheet.holder && sheet.holder->heldMs < ageMs && ageMs >= 1000;
-    if (predatesHold || Milliseconds(ageMs) > threshold::freshWaiters)
-        lines += FactWords::tr("traced until %1 ago").arg(factAge(ageMs));
+    lines += clientsFactsNotes(sheet, activity, accesses);
     return isEachListed ? lines.join(u'\n') : factsWithSemicolons(lines);
+}
+
+QList<QStringList> clientsFactsTable(const FactSheet& sheet, const KeyActivity& activity)
+{
+    const QList<KeyAccess> accesses = applicationAccesses(activity);
+    if (accesses.isEmpty())
+        return {};
+    QList<QStringList> table { { factLabel(FactPart::Clients), FactWords::tr("Commands") } };
+    QStringList otherCommands;
+    for (const QList<AlikeAccesses> groups = groupedAccesses(accesses); const AlikeAccesses& group : groups) {
+        if (table.size() <= mostSummarizedCommands)
+            table.append({ alikeClientsText(group.members, true), alikeCommandText(group) });
+        else
+            otherCommands += group.command;
+    }
+    otherCommands.removeDuplicates();
+    QStringList notes = clientsFactsNotes(sheet, activity, accesses);
+    if (!otherCommands.isEmpty())
+        notes.prepend(FactWords::tr("also %1").arg(factsWithCommas(otherCommands)));
+    if (!notes.isEmpty())
+        table.append(QStringList { factsWithSemicolons(notes) });
+    return table;
+}
+
+QString endingWordText(const HoldEndFacts& hold)
+{
+    const QString ending = hold.ending == HoldEnd::Unknown ? FactWords::tr("ended") : holdEndText(hold.ending);
+    return hold.isCertain ? ending : FactWords::tr("probably %1").arg(ending);
+}
+
+/// The newest first. Successive holds that ended in the same way share the row of the last one.
+QList<QStringList> endingsTable(const QList<HoldEndFacts>& holds, qint64 nowMs)
+{
+    if (holds.isEmpty())
+        return {};
+    QList<QStringList> table { { factLabel(FactPart::Endings), FactWords::tr("Held for"), FactWords::tr("Ago") } };
+    for (auto last = holds.crbegin(); last != holds.crend() && table.size() <= mostSummarizedEndings;) {
+        QString ending = endingWordText(*last);
+        const auto earlier = std::find_if(
+            last, holds.crend(), [&ending](const HoldEndFacts& hold) { return endingWordText(hold) != ending; });
+        if (earlier - last > 1)
+            ending += QStringLiteral(" \u00d7%1").arg(earlier - last);
+        const QString bound = last->isLengthExact ? QString() : QStringLiteral("\u2265 ");
+        const QString length
+            = last->heldMs ? QString(bound + measuredLengthText(*last->heldMs)) : FactWords::tr("unknown");
+        table.append({ ending, length, factAge(nowMs - last->atMs) });
+        last = earlier;
+    }
+    return table;
 }
 
 /// Successive holds that ended in the same way.
 QString endingRunText(const QList<HoldEndFacts>& run)
 {
     const HoldEndFacts& last = run.constLast();
-    QString ending = last.ending == HoldEnd::Unknown ? FactWords::tr("ended") : holdEndText(last.ending);
-    if (!last.isCertain)
-        ending = FactWords::tr("probably %1").arg(ending);
+    QString ending = endingWordText(last);
 
     if (last.heldMs) {
         ending = (last.isLengthExact ? FactWords::tr("%1 after %2") : FactWords::tr("%1 after at least %2"))
@@ -281,7 +335,7 @@ QString serverEventsText(const ServerEvents& events)
     if (events.evictions && (*events.evictions > 0 || events.errors.isEmpty()))
         facts += FactWords::tr("evictions: %1").arg(*events.evictions);
     for (auto it = events.errors.begin(); it != events.errors.end(); ++it)
-        facts += FactWords::tr("%1 errors: %2").arg(displayText(it.key()), QString::number(*it));
+        facts += FactWords::tr("%n commands failed with %1", nullptr, pluralCount(*it)).arg(displayText(it.key()));
     return facts.isEmpty()
         ? QString()
         : FactWords::tr("%1 (all keys, in %2)").arg(factsWithCommas(facts), factAge(events.periodMs));
@@ -368,6 +422,13 @@ QString factText(const FactSheet& sheet, FactPart part)
         break;
     }
     return sheet.activity ? keyCommandLines(sheet.activity->commands).join(u'\n') : QString();
+}
+
+QList<QStringList> factTable(const FactSheet& sheet, FactPart part)
+{
+    if (part == FactPart::Clients && sheet.activity)
+        return clientsFactsTable(sheet, *sheet.activity);
+    return part == FactPart::Endings ? endingsTable(sheet.lastHolds, sheet.takenAtMs) : QList<QStringList>();
 }
 
 QList<FactLine> factLines(const FactSheet& sheet, FactDetail detail)

@@ -3,6 +3,8 @@
 
 #include "reports/facts/factsheet.h"
 
+#include <QStringList>
+
 // A fact sheet as translated plain text, for the terminal, the window and exports. Any thread.
 
 namespace lockscope {
@@ -29,6 +31,8 @@ enum class FactDetail : quint8 {
 [[nodiscard]] QString factLabel(FactPart part);
 /// The text of one part, as in FactDetail::Usual; empty if the part is unknown or does not apply.
 [[nodiscard]] QString factText(const FactSheet& sheet, FactPart part);
+/// The clients or the endings in the form of CardEvidence::table. Empty for other parts, and without any row.
+[[nodiscard]] QList<QStringList> factTable(const FactSheet& sheet, FactPart part);
 /// The type, size and kind of the stored value, without its token and TTL. Empty if the key does not exist.
 [[nodiscard]] QString storedValueText(const StoredFacts& stored);
 /// Whether a part says more than that nothing happened.

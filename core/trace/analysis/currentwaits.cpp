@@ -213,7 +213,7 @@ CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 q
 {
     std::vector<CurrentWait> current;
     for (const auto& [id, wait] : trace.waits().attempts()) {
-        if (isStillAttempting(node, trace, wait, queued))
+        if (isStillAttempting(node, trace, wait, queued) && !node.isOfLockscope(*wait.peers.latest()))
             current.push_back(currentWaitOf(node, trace, wait, queued));
     }
     const size_t attempting = current.size();

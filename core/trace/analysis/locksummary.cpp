@@ -184,6 +184,17 @@ qint64 lastLockWriteUs(const TracedLockSummary& summary)
     return summary.presumedWriteUs != 0 || !summary.waits.empty() ? summary.presumedWriteUs : summary.key->idleSinceUs;
 }
 
+/// The holder of such a hold has sent a command for the key during the trace, so no other client may be guessed.
+bool mayHaveBegunDuringTrace(const TracedLockSummary& summary, const TracedHold& hold)
+{
+    const qint64 firstUs = summary.node->firstUs();
+    const KeyTrace& trace = summary.key->trace;
+    const bool wasRequested = hold.token.isDistinct ? trace.waits().trail(hold.token.id) != nullptr
+                                                    : trace.acquiringVerb() != MonitorVerb::Other;
+    const bool isProvenOlder = hold.sinceUs < firstUs || summary.presumedWriteUs != 0;
+    return hold.sinceUs > firstUs || (!isProvenOlder && wasRequested);
+}
+
 /// Whether the connection, which belongs to `node`, was opened after the lock was acquired.
 bool isYoungerThanLock(const ListedClient& client, const NodeTrace& node, const TracedLockSummary& summary)
 {
@@ -312,7 +323,8 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         }
     }
     for (TracedLockSummary& summary : summaries) {
-        if (summary.lock.holders.isEmpty() && summary.soleHold() && summary.soleHold()->isCertain)
+        const TracedHold* hold = summary.soleHold();
+        if (summary.lock.holders.isEmpty() && hold && hold->isCertain && !mayHaveBegunDuringTrace(summary, *hold))
             guessHolder(summary);
     }
     // An idle connection may just as well hold a lock that the trace does not know.
@@ -686,7 +698,7 @@ void NodeSummarizer::guessIdleHolders(std::vector<TracedLockSummary>& summaries)
         if (!summary.waits.empty())
             contended.push_back(&summary);
         const TracedHold* hold = summary.soleHold();
-        if (!hold || !summary.lock.holders.isEmpty() || hold->sinceUs > m_node.firstUs())
+        if (!hold || !summary.lock.holders.isEmpty() || mayHaveBegunDuringTrace(summary, *hold))
             continue;
         std::vector<const ListedClient*> clients;
         std::ranges::copy_if(idleClientsSince(lastLockWriteUs(summary)), std::back_inserter(clients),

@@ -401,7 +401,7 @@ void CliAnswersTest::aLeadKeepsTheDoubtOfItsAge()
     cli.ask({ "ACL", "SETUSER", "default", "-info" });
 
     const QByteArray text = answerOf(cli, u"diagnose --no-trace --duration 1s"_s).out;
-    QVERIFY2(text.contains("Unverified") && text.contains("That time is unproven"), text.constData());
+    QVERIFY2(text.contains("Unverified") && text.contains("The hold may be younger"), text.constData());
 }
 
 void CliAnswersTest::aStoredDeadlineIsATime()

@@ -259,7 +259,7 @@ void FactSheetTest::theServersEvictionsAndErrorsAreStated()
         QJsonArray({ QJsonObject { { u"code"_s, u"OOM"_s }, { u"count"_s, 2 } } }));
 
     const QString text = incidentToText(incident, false);
-    QVERIFY2(text.contains(u"   Server    evictions: 1, OOM errors: 2 (all keys, in "), qPrintable(text));
+    QVERIFY2(text.contains(u"   Server    evictions: 1, 2 commands failed with OOM (all keys, in "), qPrintable(text));
 }
 
 void FactSheetTest::theOnlyMatchOfANameHasACard()

@@ -3,6 +3,7 @@
 #include "deployment/search/filtersearch.h"
 #include "reports/diagnosis/lockchronicle.h"
 #include "reports/diagnosis/problemlist.h"
+#include "support/chronicletext.h"
 
 #include <QTest>
 
@@ -167,9 +168,10 @@ void LockChronicleTest::anExportKeepsNamesAsText()
 {
     const LockChronicle chronicle { .story = { { .atMs = startMs, .key = "k", .client = u"<script>"_s } },
         .sentence = u"<b>%2"_s };
-    const QByteArray page = chronicleFileContents(chronicle, u"<i>"_s, {}, u"a.HTML"_s);
+    const QByteArray page
+        = pageReportFile({ u"<i>"_s, { chronicle.sentence }, {}, { storySection(chronicle) } }, u"a.HTML"_s);
     QVERIFY(!page.contains("<script>") && !page.contains("<i>") && page.contains("&lt;b&gt;%2"));
-    QVERIFY(chronicleFileContents(chronicle, {}, {}, u"a.txt"_s).contains("<script>  already held"));
+    QVERIFY(chronicleText(chronicle).contains("<script>  already held"));
 }
 
 void LockChronicleTest::onlyPlainFiltersAreSearches()

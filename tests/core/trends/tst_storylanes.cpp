@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/overruledfinding.h"
 #include "reports/diagnosis/lockchronicle.h"
+#include "support/chronicletext.h"
 #include "support/testseed.h"
 
 #include <QTest>
@@ -196,7 +197,7 @@ void StoryLanesTest::aHolderIsAProcess()
     sources.hidesClients = true;
     const LockChronicle hidden = lockChronicle(sources);
     QCOMPARE(namesOf(hidden.lanes).join(u", "), u"client 1, client 2, client 3"_s);
-    QVERIFY(!chronicleFileContents(hidden, {}, {}, u"a.txt"_s).contains("zebra"));
+    QVERIFY(!chronicleText(hidden).contains("zebra"));
 }
 
 void StoryLanesTest::tokensAreNotClients()
@@ -218,8 +219,7 @@ void StoryLanesTest::tokensAreNotClients()
 
     sources.hidesClients = true;
     const LockChronicle hidden = lockChronicle(sources);
-    const QByteArray text
-        = chronicleFileContents(hidden, {}, {}, u"a.txt"_s) + namesOf(hidden.lanes).join(u' ').toUtf8();
+    const QByteArray text = chronicleText(hidden) + namesOf(hidden.lanes).join(u' ').toUtf8();
     QVERIFY2(!text.contains("02:fc") && !text.contains("client 1"), text.constData());
 }
 

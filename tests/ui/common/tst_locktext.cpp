@@ -44,7 +44,7 @@ void TestLockText::saysWhy_data()
                           << QStringList { QStringLiteral("12.0 s"), QStringLiteral("30.0 s"),
                                  QStringLiteral("no renewal for at least 1 m 05 s"),
                                  QStringLiteral("confirmed the token and TTL 3.0 s ago"),
-                                 QStringLiteral("(95% confidence)") };
+                                 QStringLiteral("This is probably a") };
     QTest::newRow("no TTL") << LockState::NoTtl << LinkState::Ready
                             << QStringList { QStringLiteral("has no TTL"), QStringLiteral("3.0 s ago"),
                                    QStringLiteral("Held for 1 m 05 s"),
@@ -76,7 +76,7 @@ void TestLockText::doubtIsSaid()
     QVERIFY(!lockConfidenceText(lock).contains(QStringLiteral("Possibly not a lock")));
     lock.confidence = 0.6F;
     QVERIFY(isLockDoubtful(lock));
-    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("plain lock (60%")));
+    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("probably a plain lock.")));
     QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("This is inferred")));
     lock.family = FamilyId::None;
     QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("No lock library was recognized")));

@@ -17,6 +17,7 @@
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
+#include "support/chronicletext.h"
 #include "support/tracefixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
@@ -494,7 +495,7 @@ void StoryPageTest::presentationModeNumbersTheClients()
     m_window->shell->setCurrentTab(m_tab);
     QVERIFY(!lanes->accessibleDescription().contains(u"zebra"));
     QTRY_VERIFY_WITH_TIMEOUT(lanes->accessibleDescription().contains(u"client 2"), patience);
-    const QByteArray all = chronicleFileContents(shown(), {}, {}, u"all.txt"_s) + allText(*m_tab).toUtf8();
+    const QByteArray all = chronicleText(shown()) + allText(*m_tab).toUtf8();
     QVERIFY2(all.contains(key) && !all.contains("zebra"), all.constData());
     keepPictures(u"story-presented"_s);
 }

@@ -315,7 +315,7 @@ void FrameTest::theStatusItemNamesEachGap_data()
     };
 
     add("Live", [](WatchStatus& status) { status.listening = ListenMode::Tracking; });
-    add("Live · similar keys sampled", [](WatchStatus& status) { status.sampledOut = 900; });
+    add("Live · large key groups are only spot-checked", [](WatchStatus& status) { status.sampledOut = 900; });
     add("No keys scanned", [](WatchStatus& status) {
         status.link = LinkState::Connecting;
         status.completeness = {};

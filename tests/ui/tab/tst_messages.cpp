@@ -116,7 +116,7 @@ private Q_SLOTS:
     void aClosedOutageReturnsWithTheNextOutage();
     void aClosedMessageReturnsWhenAnotherMasterFails();
     void aSuccessShowsTheTimeOfItsAction();
-    void aSuccessStaysWhileItOffersRestore();
+    void anOfferToRestoreOutlastsItsMessage();
     void onlyVisibleTimeCounts();
     void aNewProblemEndsTheSuccessButNotTheUndo();
     void aNewProblemEndsTheNoticeOfAnAcquisition();
@@ -237,16 +237,15 @@ void MessagesTest::aSuccessShowsTheTimeOfItsAction()
     QCOMPARE(timeOf(ui.release()), QString());
 }
 
-void MessagesTest::aSuccessStaysWhileItOffersRestore()
+void MessagesTest::anOfferToRestoreOutlastsItsMessage()
 {
     const MessageWindow ui;
     ui.release().setLifetime(briefLifetime);
     ForceReleaseResult result = ui.reportRelease(true);
-    outlastLifetime();
     QVERIFY(ui.release().isVisible() && buttonIn(ui.release(), u"Restore"_s));
-
-    ui.window.findChild<UndoOffer*>()->withdraw();
     QTRY_VERIFY_WITH_TIMEOUT(ui.release().isHidden(), messagePatience);
+    QVERIFY(ui.window.findChild<UndoOffer*>()->hasLocks());
+    ui.window.findChild<UndoOffer*>()->withdraw();
 
     // Neither the next holder nor an action that changes nothing brings it back.
     result.next.emplace().kind = NextHolder::Kind::Other;

@@ -14,6 +14,7 @@
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
+#include "support/chronicletext.h"
 #include "support/tracefixture.h"
 #include "tab/pastcontrol.h"
 #include "trace/deadlockgraph.h"
@@ -532,7 +533,7 @@ void ClientsPageTest::thePageNamesWhoShortenedATtl()
     const auto ending = [this] { return page().holds()->model()->index(0, HistoryModel::Ended).data().toString(); };
     QTRY_VERIFY2_WITH_TIMEOUT(ending().contains(u"shortened the TTL"), qPrintable(ending()), clientsPatience);
     QVERIFY(finishTrace());
-    const auto story = [this] { return chronicleFileContents(lanes().chronicle(), {}, {}, u"story.txt"_s); };
+    const auto story = [this] { return chronicleText(lanes().chronicle()); };
     QTRY_VERIFY2_WITH_TIMEOUT(story().contains("shortened the TTL"), story().constData(), clientsPatience);
 }
 

@@ -29,6 +29,7 @@ namespace {
 constexpr int messageIconSize = 16;
 constexpr int narrowStrip = 200;
 constexpr std::chrono::seconds successLifetime { 15 };
+constexpr int lifetimesOfOffer = 4;
 
 } // namespace
 
@@ -118,6 +119,7 @@ void MessageStrip::showMessage(Tone tone, const QString& text, const QString& de
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     setTime(nowMs);
     m_time->setVisible(m_tone == Tone::Positive && !m_close->isHidden());
+    m_lifetimesShown = 0;
     if (isVisible())
         m_lifetime->start();
 
@@ -215,7 +217,9 @@ void MessageStrip::expire()
 void MessageStrip::expireUnlessNeeded()
 {
     const auto isOffer = [](const QPushButton* button) { return !button->isHidden() && !button->isFlat(); };
-    if (m_isFloating && !underMouse() && std::ranges::none_of(findChildren<QPushButton*>(), isOffer))
+    const bool isNeeded
+        = ++m_lifetimesShown < lifetimesOfOffer && std::ranges::any_of(findChildren<QPushButton*>(), isOffer);
+    if (m_isFloating && !underMouse() && !isNeeded)
         expire();
 }
 

@@ -43,7 +43,7 @@ public:
     void addHeading(QWidget* heading); ///< above the text; takes ownership
     /// For a strip on a card of its own: it has no background, and its text is bold above a detail. No page moves
     /// when it leaves, so a success expires once it has been visible for its lifetime. It stays under the pointer, and
-    /// while it has a button that is not flat.
+    /// four times as long if it has a button that is not flat.
     void setFloating();
     void setLifetime(std::chrono::milliseconds lifetime);
     void expire(); ///< clears a success, and leaves any other message
@@ -70,6 +70,7 @@ private:
     Tone m_tone = Tone::Info;
     bool m_isFloating = false;
     bool m_keepsWarnings = false;
+    int m_lifetimesShown = 0;
     bool m_isDismissible = false;
     QString m_dismissed; // the text and the detail
     QString m_ownDetail; // without the line of a later success
