@@ -204,7 +204,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started "
-            "watching. The ≤ sign marks an upper bound, and ~ marks an estimate."),
+            "watching. The ≤ sign marks an upper bound, and ~ marks an estimate, which + extends to \"or much "
+            "longer\". If the age is unknown, \"idle\" gives the time since the key was last used."),
         .isNumber = true,
         .window = { 15, 14 },
         .terminal = { 15, 0 }, // idle 100 d 04 h

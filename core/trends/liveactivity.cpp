@@ -2,6 +2,7 @@
 #include "trends/liveactivity.h"
 
 #include "families/lockrole.h"
+#include "locks/verdict.h"
 
 #include <algorithm>
 #include <utility>

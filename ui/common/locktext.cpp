@@ -10,6 +10,7 @@
 #include "families/familyregistry.h"
 #include "families/model/serialisedtext.h"
 #include "locks/holdend.h"
+#include "locks/verdict.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>

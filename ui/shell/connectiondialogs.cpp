@@ -30,7 +30,8 @@ bool mayReconnect(DeploymentTab& tab, const ConnectionChoice& choice)
 {
     const bool isSameServer
         = MarkFile::serverName(tab.connector().choice().masters()) == MarkFile::serverName(choice.masters());
-    return isSameServer || !tab.deployment() || tab.summary().health == Health::Disconnected;
+    const Health health = tab.summary().health;
+    return isSameServer || !tab.deployment() || health == Health::Disconnected || health == Health::Failed;
 }
 
 } // namespace

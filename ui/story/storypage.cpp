@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/files/savefile.h"
+#include "base/text/shortkey.h"
 #include "card/cardview.h"
 #include "common/clipboard.h"
 #include "common/presentation.h"
@@ -162,7 +163,7 @@ QWidget* StoryPage::buildExport()
     button->setMenu(menu);
 
     menu->addAction(tr("T&his page as HTML or text…"), this, [this] {
-        const SaveRequest request { tr("Export the history"), tr("HTML or text (*.html *.txt)"), QStringLiteral("html"),
+        const SaveRequest request { tr("Export the page"), tr("HTML or text (*.html *.txt)"), QStringLiteral("html"),
             QStringLiteral("lock-history.html"), { m_reader->file() } };
         openSaveDialog(this, request, [this](const QString& file) { exportTo(file); });
     });
@@ -620,10 +621,15 @@ PageReport StoryPage::report() const
 void StoryPage::exportTo(const QString& file)
 {
     PageReport page = report();
-    if (QBuffer png(&page.png); !m_lanes->isHidden())
+    // A lane can have the name of a lock, which a picture cannot shorten.
+    const auto revealsKey = [](const StoryLane& lane) {
+        return lane.party.kind == StoryParty::Kind::Lock && withShortKeys(lane.party.name, {}) != lane.party.name;
+    };
+    const bool hasPicture = !m_lanes->isHidden() && std::ranges::none_of(m_lanes->chronicle().lanes, revealsKey);
+    if (QBuffer png(&page.png); hasPicture)
         m_lanes->grab().save(&png, "PNG");
     if (const Status saved = saveFile(file, pageReportFile(page, file)))
-        m_message->showMessage(Tone::Positive, tr("The history was saved as %1.").arg(file));
+        m_message->showMessage(Tone::Positive, tr("The page was saved as %1.").arg(file));
     else
         m_message->showError(saved.error());
 }

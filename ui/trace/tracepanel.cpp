@@ -172,8 +172,11 @@ void TracePanel::setPageVerdict(const QString& verdict)
 void TracePanel::addTo(PageReport& report) const
 {
     QList<PageSection> tables;
-    for (const ClientTable* table : m_tables)
+    for (const ClientTable* table : m_tables) {
         tables += table->section();
+        for (const QStringList& row : tables.constLast().table)
+            report.clients += row.value(0);
+    }
     if (!tables.isEmpty())
         tables.first().lines.prepend(originText());
     QList<PageSection> findings;

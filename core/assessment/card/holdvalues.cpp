@@ -325,7 +325,7 @@ CardValue holderValue(std::span<const JudgedHold> holds, const CardContext& cont
 CardValue waitersValue(const HoldFacts& counted)
 {
     CardValue value = unknownCardValue();
-    if (counted.isOnlyRefused()) {
+    if (counted.isOnlyRefused() || (counted.isContended && counted.waiters <= 0 && counted.refusals > 0)) {
         // The count includes earlier traces, unlike that of the clients' commands.
         const QString refused
             = CardWords::tr("≥ %n attempts refused", nullptr, pluralCount(std::max<qint64>(counted.refusals, 1)));

@@ -232,6 +232,7 @@ void AcquireFlow::startPatience(Milliseconds patience)
 
 void AcquireFlow::begin()
 {
+    m_isWoken = false;
     if (m_request.fence && m_masters.size() > 1)
         count();
     else
@@ -273,7 +274,6 @@ void AcquireFlow::attempt()
     // The watch may list the hold before the reply arrives.
     if (m_isOwnToken && m_request.isAttended)
         noteOwnHold(m_request.token);
-    m_isWoken = false;
     const QByteArray ttl = QByteArray::number(m_request.ttl.count());
     QuorumRound::Question question;
     question.timeout = roundTime(m_request.ttl, m_masters.size());

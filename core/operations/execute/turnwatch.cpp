@@ -3,6 +3,7 @@
 
 #include "families/model/ownerfield.h"
 #include "families/model/releasetransaction.h"
+#include "locks/keysample.h"
 #include "redis/link/subscriber.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -70,19 +71,26 @@ void TurnWatch::listen(Connection& master, const LockFamily& library)
         m_wasAnnounced = true;
         Q_EMIT released();
     });
-    // Each further try would add an entry to the server's ACL log.
-    connect(
-        m_subscriber, &Subscriber::lost, this,
-        [this](const Error& error) {
-            if (isRefusal(error) || isFinal(error))
-                m_subscriber->close();
-        },
-        Qt::QueuedConnection);
 
-    QByteArrayList patterns;
-    for (const WakeUp& message : messages)
-        patterns += globEscaped(message.name);
-    m_subscriber->open(patterns);
+    // An ACL permits a pattern only if it has the very same one, which is usually that of all the library's channels.
+    QByteArrayList exact;
+    for (const WakeUp& message : messages) {
+        exact += globEscaped(message.name);
+        if (const qsizetype colon = message.name.indexOf(':'); colon > 0)
+            m_widerPatterns += QByteArray(globEscaped(message.name.first(colon + 1)) + '*');
+    }
+    connect(m_subscriber, &Subscriber::lost, this, &TurnWatch::onSubscriptionLost, Qt::QueuedConnection);
+    m_subscriber->open(exact);
+}
+
+/// Each further try after a refusal would add an entry to the server's ACL log.
+void TurnWatch::onSubscriptionLost(const Error& error)
+{
+    if (!isRefusal(error) && !isFinal(error))
+        return;
+    m_subscriber->close();
+    if (error.kind == ErrorKind::Permission && !m_widerPatterns.isEmpty())
+        m_subscriber->open(std::exchange(m_widerPatterns, {}));
 }
 
 void TurnWatch::poll(KeyType type, Milliseconds timeout)

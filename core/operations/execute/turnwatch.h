@@ -39,6 +39,7 @@ Q_SIGNALS:
     void polled(bool mayBeFree); ///< true also if the masters do not tell
 
 private:
+    void onSubscriptionLost(const Error& error);
     void takePoll(const std::vector<RoundAnswer>& answers, KeyType type);
     void readHolder(Connection& master, KeyType type);
     void takeHolders(const QByteArrayList& holders);
@@ -47,6 +48,7 @@ private:
     const Clock& m_clock;
     const QByteArray m_key;
     Subscriber* m_subscriber = nullptr;
+    QByteArrayList m_widerPatterns; // to try if the exact ones are denied
     std::optional<SteadyTime> m_deadline; // of the hold at the last poll
     QByteArrayList m_holders; // as last read
     int m_announcedHandovers = 0;

@@ -309,6 +309,9 @@ QString nextHolderText(const NextHolder& next)
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
     switch (next.kind) {
     case NextHolder::Kind::Other:
+        if (hints.isEmpty() && QByteArray::fromHex(next.token).toHex() == next.token)
+            return ImpactText::tr("A client acquired the lock after %1. The token does not identify the client.")
+                .arg(after);
         return ImpactText::tr("The lock was acquired by %2 after %1.").arg(after, who);
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old token was back after %1. Unless the server has restarted or failed over, its "

@@ -40,11 +40,16 @@ QStringList pageTableLines(const QList<QStringList>& table)
     return lines;
 }
 
+QString shortenedPageText(const QString& text, const PageReport& report)
+{
+    return withShortKeys(text, report.keys, report.clients);
+}
+
 /// Only the texts are shortened, because the picture would pass for random text.
 QByteArray pageReportHtml(const PageReport& report)
 {
     const auto element = [&report](const char* tag, const QString& text, const QString& attributes = {}) {
-        return text.isEmpty() ? QString() : htmlElement(tag, withShortenedKeys(text, report.keys), attributes);
+        return text.isEmpty() ? QString() : htmlElement(tag, shortenedPageText(text, report), attributes);
     };
 
     QString body;
@@ -62,7 +67,7 @@ QByteArray pageReportHtml(const PageReport& report)
             QStringLiteral(" style=\"white-space:pre-wrap\""));
         body += element("pre", pageTableLines(section.table).join(u'\n'));
     }
-    return htmlReportPage(withShortenedKeys(report.title, report.keys), body);
+    return htmlReportPage(shortenedPageText(report.title, report), body);
 }
 
 } // namespace
@@ -96,7 +101,7 @@ QString pageReportText(const PageReport& report)
             blocks += QString(section.heading + u'\n' + lines.join(u'\n')).trimmed();
     }
     blocks.removeAll(QString());
-    return withShortenedKeys(blocks.join(u"\n\n"), report.keys) + u'\n';
+    return shortenedPageText(blocks.join(u"\n\n"), report) + u'\n';
 }
 
 QByteArray pageReportFile(const PageReport& report, const QString& fileName)

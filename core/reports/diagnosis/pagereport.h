@@ -27,6 +27,7 @@ struct PageReport {
     QByteArray png {}; ///< the chart; may be empty
     QList<PageSection> sections {};
     QByteArrayList keys {}; ///< that the texts may name
+    QStringList clients {}; ///< their names stay whole, even if they look random
 };
 
 /// `Holder: worker-7`; only the text if the label is empty.

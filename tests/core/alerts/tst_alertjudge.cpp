@@ -3,10 +3,12 @@
 #include "alerts/alertstate.h"
 #include "alerts/criticalproblems.h"
 #include "alerts/noticejson.h"
+#include "assessment/assessment.h"
 #include "base/durationtext.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "locks/ownholds.h"
 #include "problems/problemlog.h"
 #include "support/buildpaths.h"
 #include "support/messagetexts.h"
@@ -354,6 +356,7 @@ private Q_SLOTS:
     void onlyTheSameServerKeepsAFinding();
     void aLossOutlastsTheNextEmptyRestart();
     void anotherServersFlagIsANewHold();
+    void anOwnHoldRaisesNoAlert();
 };
 
 void TestAlertJudge::aStuckLockRaisesExactlyOneAlert()
@@ -1921,6 +1924,25 @@ void TestAlertJudge::anotherServersFlagIsANewHold()
         QCOMPARE(watch.wait(40s).size(), isOtherServer ? 1 : 0);
         QCOMPARE(watch.judge().activeNotices(watch.moment()).size(), isOtherServer ? 0 : 1);
     }
+}
+
+void TestAlertJudge::anOwnHoldRaisesNoAlert()
+{
+    const QByteArray token = "operator@laptop:4711:5f0c1d2e3b4a5968";
+    const auto isNoticed = [&token] {
+        ToldWatch watch;
+        LockRecord lock = watch.unrenewed("lock:settlement", token);
+        lock.hasToken = true;
+        watch.change(lock);
+        const bool hasAlert = !watch.wait(10min).isEmpty();
+        return std::pair(hasAlert, mayHaveProblem(lock));
+    };
+    QCOMPARE(isNoticed(), std::pair(true, true)); // as in a recorder
+
+    noteOwnHold(token);
+    const std::pair own = isNoticed();
+    forgetOwnHold(token);
+    QCOMPARE(own, std::pair(false, false));
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

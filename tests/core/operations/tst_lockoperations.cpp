@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/errortext.h"
 #include "families/familyregistry.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/locktarget.h"
 #include "redis/link/subscriber.h"
 #include "redis/sandboxserver.h"
+#include "support/blockingclient.h"
+#include "support/commandcalls.h"
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 
 #include <QElapsedTimer>
+#include <QScopeGuard>
 #include <QSet>
+#include <QTimer>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -43,6 +48,9 @@ private Q_SLOTS:
     void permissionIsRefusedNotUnknown();
     void inspectTellsTheTruth();
     void inspectOfOtherKindsOfKeys();
+    void aWaitFollowsTheChannelAndIsNoWaiter_data();
+    void aWaitFollowsTheChannelAndIsNoWaiter();
+    void aLostWaitCountsTheHandovers();
 
 private:
     /// The raw answer of one command, as an admin would see it: bytes, or an integer as text, or `nil`.
@@ -448,6 +456,70 @@ void LockOperationsTest::inspectOfOtherKindsOfKeys()
     VERIFY_RESULT(big);
     QVERIFY(!big->hasToken);
     QCOMPARE(big->valueBytes, qint64(maximumTokenBytes + 1));
+}
+
+void LockOperationsTest::aWaitFollowsTheChannelAndIsNoWaiter_data()
+{
+    QTest::addColumn<QByteArray>("channels");
+    QTest::newRow("all channels") << QByteArray("&*");
+    QTest::newRow("the library's channels") << QByteArray("&redisson_lock__channel:*");
+}
+
+void LockOperationsTest::aWaitFollowsTheChannelAndIsNoWaiter()
+{
+    QFETCH(QByteArray, channels);
+    const QByteArray channel = "redisson_lock__channel:{batch}";
+    const auto restore = qScopeGuard([this] { ask({ "ACL", "SETUSER", "default", "allchannels" }); });
+    QCOMPARE(ask({ "ACL", "SETUSER", "default", "resetchannels", channels }), "OK");
+    ask({ "HSET", "batch", "8743c9c0-0795-4907-87fd-6c719a6b4586:18", "1" });
+    ask({ "PEXPIRE", "batch", "60000" });
+    const auto calls = [this](const char* command) { return commandCallsIn(ask({ "INFO", "commandstats" }), command); };
+
+    AcquireRequest request;
+    request.key = "batch";
+    request.family = "redisson";
+    request.wait = 60s;
+    std::optional<Result<AcquireGrant>> grant;
+    m_operations->acquire(request, [&](Result<AcquireGrant> answer) { grant = std::move(answer); });
+    QTRY_COMPARE(ask({ "PUBSUB", "NUMPAT" }), "1");
+    QCOMPARE(BlockingClient(m_server->socketPath()).run({ "PUBSUB", "NUMSUB", channel }).items.value(1).number, 0);
+
+    // While the lock exists, only an announcement causes an attempt.
+    const int attempts = calls("evalsha") + calls("eval");
+    const int polls = calls("pttl");
+    QTRY_VERIFY(calls("pttl") >= polls + 2);
+    QCOMPARE(calls("evalsha") + calls("eval"), attempts);
+    QCOMPARE(ask({ "DBSIZE" }), "1");
+    ask({ "PUBLISH", channel, "0" });
+    QTRY_VERIFY(calls("evalsha") + calls("eval") > attempts);
+
+    ask({ "EVAL", "redis.call('del', KEYS[1]) redis.call('publish', ARGV[1], 0)", "1", "batch", channel });
+    QTRY_VERIFY(grant);
+    VERIFY_RESULT(*grant);
+    QTRY_COMPARE(ask({ "PUBSUB", "NUMPAT" }), "0");
+}
+
+void LockOperationsTest::aLostWaitCountsTheHandovers()
+{
+    ask({ "SET", "lock:job", "holder-0", "PX", "60000" });
+    ask({ "RPUSH", "lock-signal:job", "1" });
+    int handovers = 0;
+    QTimer turns;
+    turns.callOnTimeout([&] {
+        const QByteArray token = "holder-" + QByteArray::number(++handovers);
+        m_connection->send({ "SET", "lock:job", token, "PX", "60000" }, [](const Result<ReplyView>&) {});
+    });
+    turns.start(300ms);
+
+    AcquireRequest request;
+    request.key = "lock:job";
+    request.wait = 2s;
+    const Result<AcquireGrant> grant = acquire(request);
+    turns.stop();
+    QVERIFY(!grant && grant.error().kind == ErrorKind::Taken);
+    QVERIFY(grant.error().lostHandovers > 0 && grant.error().lostHandovers <= handovers);
+    QVERIFY(errorHint(grant.error()).contains(u"changed hands"));
+    QCOMPARE(ask({ "LLEN", "lock-signal:job" }), "1");
 }
 
 QTEST_GUILESS_MAIN(LockOperationsTest)

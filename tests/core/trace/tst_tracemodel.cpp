@@ -2,6 +2,8 @@
 #include "reports/tracetext.h"
 #include "support/buildpaths.h"
 #include "support/monitorcapture.h"
+#include "support/testseed.h"
+#include "support/tracedcapture.h"
 #include "support/tracefixture.h"
 #include "trace/analysis/traceanalysis.h"
 
@@ -133,6 +135,7 @@ private Q_SLOTS:
     void idleHolderMustFitTheAcquisition();
     void processesDeadlockThroughRenewals();
     void liveFieldLockAndFreeSession();
+    void onlyAClientOfTheKeyHoldsWhatBeganInTheTrace();
 };
 
 // scripts/try-servers.sh runs this against other versions of Redis and Valkey.
@@ -509,6 +512,43 @@ void TraceModelTest::liveFieldLockAndFreeSession()
     });
     QCOMPARE(tracedEntry(one, "locks", "key", session)[u"family"].toString(), u"phpredis-session");
     QVERIFY(tracedEntry(one, "locks", "key", session)[u"recognised"].toBool());
+}
+
+void TraceModelTest::onlyAClientOfTheKeyHoldsWhatBeganInTheTrace()
+{
+    QRandomGenerator random(testSeed());
+    int named = 0;
+    for (int round = 0; round < 300; ++round) {
+        TracedCapture capture(QStringLiteral("server"));
+        const qint64 startMs = capture.nowMs();
+        int holder = 0;
+        QByteArray token;
+        qint64 acquiredMs = 0;
+        for (int step = 0; step < 8; ++step, capture.wait(random.bounded(10, 3000))) {
+            const int worker = random.bounded(1, 4);
+            const QByteArray offered = round % 2 == 0 ? modelToken(step) : QByteArray("locked");
+            if (worker == holder) {
+                capture.release(modelClient(std::exchange(holder, 0)), modelKey, token);
+                continue;
+            }
+            capture.setNx(modelClient(worker), modelKey, offered, 120'000);
+            if (holder == 0)
+                std::tie(holder, token, acquiredMs) = std::tuple(worker, offered, capture.nowMs());
+            if (random.bounded(2) == 0)
+                capture.read(modelKey, token, 120'000 - (capture.nowMs() - acquiredMs));
+
+            // This client fell silent just before the trace, after a SET of another key.
+            const QByteArray idle = QByteArray::number((capture.nowMs() - startMs) / 1000 + random.bounded(2));
+            capture.node().setClients(
+                parseListedClients(QByteArray("addr=10.0.0.41:1 age=900 idle=" + idle + " cmd=set\n")));
+            for (const TracedLock lock = capture.lock(modelKey); const TracedHolder& shown : lock.holders) {
+                QVERIFY2(shown.client.address != "10.0.0.41:1",
+                    qPrintable(QStringLiteral("round %1, step %2").arg(round).arg(step)));
+                ++named;
+            }
+        }
+    }
+    QVERIFY(named > 300);
 }
 
 QTEST_GUILESS_MAIN(TraceModelTest)

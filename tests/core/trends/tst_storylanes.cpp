@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/overruledfinding.h"
+#include "reports/diagnosis/holdchart.h"
 #include "reports/diagnosis/lockchronicle.h"
 #include "support/chronicletext.h"
 #include "support/testseed.h"
+#include "support/tracedcapture.h"
 
 #include <QTest>
 
@@ -22,6 +24,7 @@ private Q_SLOTS:
     void tokensAreNotClients();
     void theDiagnosisOverrulesATrace();
     void randomStoriesKeepTheRules();
+    void aMutexHasOneHolderAtATime();
 
 private:
     using Kind = StorySpan::Kind;
@@ -337,6 +340,97 @@ void StoryLanesTest::randomStoriesKeepTheRules()
 
         const qint64 focusMs = story[random.bounded(story.size())].atMs;
         checkFolding(lanes, { focusMs - random.bounded(500), focusMs + random.bounded(500), focusMs });
+    }
+}
+
+namespace {
+
+/// Three workers take turns at one mutex. A trace sees a part of that, and a recording sees all of it a little later.
+struct TakenTurns {
+    explicit TakenTurns(QRandomGenerator& random)
+    {
+        const int count = random.bounded(4, 12);
+        const int firstTraced = random.bounded(count - 1);
+        const int lastTraced = random.bounded(firstTraced + 1, count);
+        TracedCapture capture;
+        history->locks = { { 0, 0, KeyType::String, key, "plain" } };
+        history->firstMs = capture.nowMs();
+
+        for (int turn = 0; turn < count; ++turn) {
+            const QByteArray worker = TracedCapture::client(21 + turn % 3);
+            HeldInterval held;
+            held.holder = TokenPrint(turn + 1);
+            held.isFromKnown = true;
+            held.fromMs = std::max(capture.nowMs() + random.bounded(300), history->lastMs);
+            capture.setNx(worker, key, TracedCapture::token(turn), 3'600'000);
+            capture.wait(random.bounded(2000, longestMs / 2));
+            if (turn == firstTraced) {
+                (void)capture.take();
+                history->owners.insert(held.holder, { { "owner", u"probably 10.0.0.41:7"_s } });
+            }
+            capture.setNx(TracedCapture::client(21 + (turn + 1) % 3), key, TracedCapture::token(turn + 1), 3'600'000);
+            if (turn == lastTraced)
+                trace = capture.report();
+
+            capture.wait(random.bounded(2000, longestMs / 2));
+            capture.release(worker, key, TracedCapture::token(turn));
+            held.untilMs = history->lastMs = capture.nowMs() + random.bounded(300);
+            held.ended = turn + 1 < count ? HoldEnd::Released : HoldEnd::StillHeld;
+            history->intervals.push_back(held);
+            capture.wait(random.bounded(1, 100));
+        }
+        if (random.bounded(2) == 0)
+            trace.story.clear(); // as after a trace of all locks
+    }
+
+    static constexpr int longestMs = 20'000;
+    const QByteArray key = "lock:job";
+    std::shared_ptr<LockHistory> history = std::make_shared<LockHistory>();
+    TraceReport trace;
+};
+
+/// Empty if no hold is too long, and none overlaps a hold in another lane.
+QString faultOfMutexLanes(const std::vector<LaneHold>& holds)
+{
+    for (const LaneHold& one : holds) {
+        if (one.lengthMs > TakenTurns::longestMs + 1000)
+            return u"the hold from %1 lasts %2 ms"_s.arg(one.fromMs).arg(one.lengthMs);
+        for (const LaneHold& other : holds) {
+            const qint64 untilMs = std::min(one.fromMs + one.lengthMs, other.fromMs + other.lengthMs);
+            if (one.lane != other.lane && std::max(one.fromMs, other.fromMs) < untilMs)
+                return u"the holds from %1 and %2 overlap until %3"_s.arg(one.fromMs).arg(other.fromMs).arg(untilMs);
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+void StoryLanesTest::aMutexHasOneHolderAtATime()
+{
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 200; ++round) {
+        const TakenTurns turns(random);
+        ChronicleSources sources = sourcesOf(*turns.history);
+        sources.trace = &turns.trace;
+
+        const SharedHoldChart chart = holdChart(turns.history, 0, nullptr, &turns.trace, sources.selection);
+        QVERIFY(!chart->traced.empty());
+        std::vector<LaneHold> drawn = chart->traced;
+        for (size_t i = 0; i < chart->holds.size(); ++i) {
+            if (const ChartedHold& hold = chart->holds[i]; !hold.isTraced)
+                drawn.push_back({ turns.history->intervals[i].fromMs, hold.lengthMs, hold.lane });
+        }
+        QCOMPARE(faultOfMutexLanes(drawn), QString());
+
+        drawn.clear();
+        const QList<StoryLane> lanes = lockChronicle(sources).lanes;
+        for (qsizetype lane = 0; lane < lanes.size(); ++lane) {
+            for (const QList<StorySpan> spans = spansOf(lanes[lane], Kind::Holding); const StorySpan& span : spans)
+                drawn.push_back({ span.fromMs, span.untilMs - span.fromMs, quint8(lane) });
+        }
+        QVERIFY(drawn.size() >= turns.history->intervals.size());
+        QCOMPARE(faultOfMutexLanes(drawn), QString());
     }
 }
 

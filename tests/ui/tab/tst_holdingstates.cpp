@@ -9,7 +9,9 @@
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
+#include <QAbstractItemView>
 #include <QCheckBox>
+#include <QCompleter>
 #include <QDir>
 #include <QLineEdit>
 #include <QPushButton>
@@ -28,6 +30,7 @@ private Q_SLOTS:
     void dialogs_data();
     void dialogs();
     void cleanupTestCase() { applyTheme(ThemeMode::Light); }
+    void acquireKnowsTheListedLocks();
 };
 
 namespace {
@@ -173,6 +176,30 @@ void HoldingStatesTest::dialogs()
                 + themeModeName(mode));
         fixture.fake->answerHeld();
     }
+}
+
+void HoldingStatesTest::acquireKnowsTheListedLocks()
+{
+    WindowFixture fixture(FakeDeployment::Options {});
+    fixture.fake->put("lock:settlement-batch", "their-token", 60s);
+    QTRY_VERIFY(fixture.window.model()->rowOf(fixture.fake->lock("lock:settlement-batch")->id) >= 0);
+    fixture.action(ActionId::Acquire)->trigger();
+    auto* dialog = fixture.window.findChild<AcquireDialog*>();
+    auto* key = dialog->findChild<QLineEdit*>();
+
+    key->clear();
+    QTest::keyClicks(key, QStringLiteral("settlement"));
+    QCOMPARE(key->completer()->model()->index(0, 0).data().toString(), QStringLiteral("lock:settlement-batch"));
+    key->completer()->popup()->hide();
+    key->setText(QStringLiteral("lock:settlement-batch"));
+    dialog->findChild<QLineEdit*>(QStringLiteral("reason"))->setText(QStringLiteral("database upgrade"));
+    keepPicture(*dialog, QStringLiteral("acquire-reason"));
+    buttonIn(*dialog, QStringLiteral("Acquire"))->click();
+
+    QTRY_COMPARE(fixture.fake->acquires().size(), 1);
+    const AcquireRequest request = fixture.fake->acquires().constFirst();
+    QVERIFY(request.formerHold && request.formerHold->family == fixture.fake->lock("lock:settlement-batch")->family);
+    QVERIFY(request.audit == QStringLiteral("database upgrade") && request.isAttended);
 }
 
 } // namespace lockscope

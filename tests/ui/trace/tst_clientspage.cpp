@@ -11,6 +11,7 @@
 #include "locktable/locktableview.h"
 #include "past/holdspanel.h"
 #include "past/recordingkeeper.h"
+#include "reports/diagnosis/lockclients.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
@@ -18,15 +19,19 @@
 #include "support/tracefixture.h"
 #include "tab/pastcontrol.h"
 #include "trace/deadlockgraph.h"
+#include "trace/tracefindingcard.h"
 #include "trace/tracepanel.h"
 #include "trends/activitylog.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QMenu>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTabWidget>
 #include <QTimer>
 #include <QToolButton>
@@ -130,6 +135,9 @@ private Q_SLOTS:
     void thePageHasFewControls();
     void thePageNamesWhoShortenedATtl_data();
     void thePageNamesWhoShortenedATtl();
+    void anExportSaysWhatThePageSays();
+    void anOldTableIsDated();
+    void aHolderIsNoCulpritAndHasOneVerdict();
 
 private:
     void open(const QByteArray& key, const QByteArray& pattern = {}) const;
@@ -535,6 +543,68 @@ void ClientsPageTest::thePageNamesWhoShortenedATtl()
     QVERIFY(finishTrace());
     const auto story = [this] { return chronicleText(lanes().chronicle()); };
     QTRY_VERIFY2_WITH_TIMEOUT(story().contains("shortened the TTL"), story().constData(), clientsPatience);
+}
+
+void ClientsPageTest::anExportSaysWhatThePageSays()
+{
+    const QByteArray session = "9dfc716376e14f5da83243783ca6a9af5b1e07c2";
+    const QByteArray key = "lock:wallet:" + session;
+    WalletWorkers workers(m_server->server->port(), key, false);
+    open(key);
+    QVERIFY(startTrace() && m_server->waitUntilMonitored());
+    const int enough = workers.holds() + 30;
+    QTRY_VERIFY_WITH_TIMEOUT(workers.holds() >= enough, clientsPatience);
+    QVERIFY(finishTrace());
+    QTRY_VERIFY2_WITH_TIMEOUT(sentence().startsWith(u"api-3 (127.0.0.1) "), qPrintable(sentence()), clientsPatience);
+
+    QVERIFY(m_window->click("copyPage"));
+    const QString copied = QGuiApplication::clipboard()->text();
+    QVERIFY2(copied.section(u'\n', 2, 2).startsWith(u"api-3 (127.0.0.1) "), qPrintable(copied));
+
+    QFile file(m_server->cli.path(u"page.html"_s));
+    page().exportTo(file.fileName());
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QString html = QString::fromUtf8(file.readAll()).remove(QRegularExpression(u"base64,[^\"]*"_s));
+    QVERIFY2(html.indexOf(u"api-3 (127.0.0.1) ") < html.indexOf(u"<img"), qPrintable(html));
+
+    // Neither the random part of the key nor a token leaves the window.
+    for (const QString& text : { copied, html }) {
+        QVERIFY2(text.contains(u"api-1 (127.0.0.1)") && text.contains(u"lock:wallet:"), qPrintable(text));
+        QVERIFY2(!text.contains(QRegularExpression(u"[0-9a-f]{32}"_s)), qPrintable(text));
+    }
+    keepPictures(u"copied"_s);
+}
+
+void ClientsPageTest::anOldTableIsDated()
+{
+    QCOMPARE(oldClientsNote(1'000'000, 1'030'000), QString());
+    const QString note = oldClientsNote(1'000'000, 1'370'000);
+    QVERIFY2(note.contains(u"6 minutes old") && note.contains(u"Diagnose"), qPrintable(note));
+}
+
+void ClientsPageTest::aHolderIsNoCulpritAndHasOneVerdict()
+{
+    TraceReport report;
+    report.locks.emplace_back().key = "leader";
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::Contention;
+    finding.keys = { "leader" };
+    finding.clients.emplace_back().address = "10.0.0.1:1";
+    finding.victims.emplace_back().address = "10.0.0.2:1";
+
+    TraceFindingCard card(nullptr);
+    card.show();
+    card.showFinding(finding, report, nullptr, 0);
+    QVERIFY(visibleText(card).contains(u"Holder") && visibleText(card).contains(u"Waiters"));
+    QVERIFY(!visibleText(card).contains(u"Culprit") && !visibleText(card).contains(u"Victim"));
+
+    card.setPageKey("leader"_ba, u"Blocking"_s);
+    QCOMPARE(card.section().heading, u"Seen by the trace"_s);
+
+    finding.kind = TraceFinding::Kind::ForeignRelease;
+    card.showFinding(finding, report, nullptr, 0);
+    card.setPageKey("leader"_ba, u"Blocking"_s);
+    QVERIFY(visibleText(card).contains(u"Culprit") && card.section().heading != u"Seen by the trace");
 }
 
 QTEST_MAIN(ClientsPageTest)

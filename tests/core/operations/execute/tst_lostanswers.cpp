@@ -188,7 +188,8 @@ void LostAnswersTest::acquireBehindARefusalIsNotRetried()
     for (const char* read : { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "OBJECT REFCOUNT", "MEMORY USAGE",
              "TYPE", "STRLEN", "GETRANGE", "PTTL" })
         script.expect(read).send("-NOPERM\r\n");
-    script.expect("SET").send("$-1\r\n").expect("SET").close();
+    script.expect("PTTL").send(":-2\r\n").expect("SET").send("$-1\r\n");
+    script.expect("PTTL").send(":-2\r\n").expect("SET").close();
     connectTo({ script, answering("EVALSHA", ":1\r\n") });
     AcquireRequest waiting = request();
     waiting.wait = 60s;
