@@ -46,7 +46,6 @@ ConnectionDialogs::ConnectionDialogs(const DeploymentTab::Services& services, Ta
 
 void ConnectionDialogs::openForm(DeploymentTab* tab)
 {
-
     Settings* settings = &m_services.settings;
     const Result<SavedConnections> book = m_services.book.load();
     // As a child of its tab, the form cannot outlive the tab.

@@ -106,6 +106,7 @@ private Q_SLOTS:
     void aDeclarationIsAddedAndUndone();
     void aLeaderKeepsItsRoleWithoutAHolder();
     void aStoredIncidentIsNoRedderThanItsProblem();
+    void hiddenPossibleLocksAreNotQuiet();
 };
 
 void LockTrendsTest::aGroupKeepsItsPlaceAndHasItsFigures()
@@ -397,6 +398,16 @@ void LockTrendsTest::aStoredIncidentIsNoRedderThanItsProblem()
     const Urgency declared = urgencyOf(incident);
     FamilyRegistry::install(FamilyRegistry::instance().withDeclared({}, {}, {}).value());
     QCOMPARE(declared, Urgency::WorthChecking);
+}
+
+void LockTrendsTest::hiddenPossibleLocksAreNotQuiet()
+{
+    TrendedWatch watch;
+    watch.activities[{ 0, "csrf:*" }].add({ .firstKey = "csrf:0", .hasPossibleLocks = true });
+    watch.pass(30, "csrf:");
+    watch.pass(60);
+    QCOMPARE(watch.group(0).quietSinceMs, 0);
+    QCOMPARE(watch.trends.quietSinceMs(), 0);
 }
 
 } // namespace lockscope

@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "audit/auditmodel.h"
 #include "audit/auditwindow.h"
 #include "audit/batchrestoredialog.h"
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "common/lockrequest.h"
+#include "common/locktext.h"
 #include "common/style/theme.h"
 #include "common/widgets/messagestrip.h"
+#include "deployment/undonereleases.h"
 #include "jump/jumpdialog.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
 #include "past/holdspanel.h"
 #include "problems/incidentfile.h"
+#include "reports/auditwords.h"
 #include "story/storypage.h"
 #include "support/buildpaths.h"
+#include "support/steppedclock.h"
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"
@@ -40,6 +45,8 @@ private Q_SLOTS:
     void anEndedIncidentListsItsRestore();
     void aLaterHolderNeedsConsent();
     void aLockWithALaterHolderStartsUnchecked();
+    void aRestoredHoldKeepsItsAge();
+    void aFailedActionIsInPlainWords();
 
 private:
     /// Acquires the locks for `holder`, and force-releases them.
@@ -197,6 +204,41 @@ void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
     rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole);
     restore->click();
     QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "2", releasePatience);
+}
+
+void WindowUndoTest::aRestoredHoldKeepsItsAge()
+{
+    SteppedClock clock;
+    const SteadyTime since = clock.now() - std::chrono::minutes(5);
+    LockDelta delta;
+    LockEvent& released = delta.events.emplace_back();
+    released.kind = LockEventKind::Released;
+    released.atMs = clock.wallNow().toMSecsSinceEpoch();
+    released.key = "lock:a";
+    released.token = "worker-7:41";
+    released.forced = true;
+    released.hold.heldMs = 300'000;
+    UndoneReleases undone;
+    undone.apply(delta, clock);
+
+    LockRecord lock;
+    lock.key = released.key;
+    lock.token = released.token;
+    lock.firstSeen = lock.acquiredAt = lock.verifiedAt = clock.now();
+    delta.changed.emplace_back(lock);
+    released.kind = LockEventKind::Acquired;
+    released.forced = false;
+    undone.noteRestore(lock.key);
+    undone.apply(delta, clock);
+    QCOMPARE(lockEventTitle(delta.events.front()), u"Restored"_s);
+    QVERIFY(shownAgeOf(*delta.changed.front(), clock.now()).length == clock.now() - since);
+    QVERIFY(holdAgeOf(*delta.changed.front(), clock.now()).length.count() == 0); // no release rests on it
+}
+
+void WindowUndoTest::aFailedActionIsInPlainWords()
+{
+    const QString title = auditOutcomeTitle(u"not_supported"_s);
+    QVERIFY2(title.startsWith(u"failed: ") && !title.contains(u'_'), qPrintable(title));
 }
 
 } // namespace lockscope

@@ -23,6 +23,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTabBar>
@@ -59,6 +60,7 @@ private Q_SLOTS:
     void presentationModeHidesHostsInTabsAndOverview();
     void everyPageFits_data();
     void everyPageFits();
+    void connectKeepsTheOpenConnection();
 };
 
 namespace {
@@ -496,6 +498,24 @@ void ShellWindowTest::ownsApplicationActionsAndDialogs()
         QCOMPARE(first->registry().action(id) == second->registry().action(id), isApplicationAction(id));
     }
     QVERIFY(!first->inherits("QMainWindow"));
+}
+
+void ShellWindowTest::connectKeepsTheOpenConnection()
+{
+    ShellFixture fixture;
+    const DeploymentTab* first = fixture.openFake(QStringLiteral("orders"));
+    QTRY_COMPARE_WITH_TIMEOUT(first->summary().health, TabHealth::Live, shellPatience);
+    const Deployment* open = first->deployment();
+
+    fixture.action(ActionId::Connect)->trigger();
+    auto* form = fixture.shell->findChild<ConnectionEditor*>();
+    form->findChild<QLineEdit*>(QStringLiteral("host"))->setText(QStringLiteral("billing.example.net"));
+    for (QPushButton* button : form->findChildren<QPushButton*>()) {
+        if (button->isDefault())
+            button->click();
+    }
+    QTRY_COMPARE(fixture.shell->findChildren<DeploymentTab*>().size(), 2);
+    QVERIFY(first->deployment() == open);
 }
 
 } // namespace lockscope

@@ -127,7 +127,7 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     QCOMPARE(fixture.settings.listenChoice(), ListenChoice::Tracking);
     QTRY_VERIFY(!fixture.window.findChild<ConnectionEditor*>());
     fixture.action(ActionId::Connect)->trigger();
-    dialog = fixture.window.findChild<ConnectionEditor*>();
+    dialog = fixture.window.window()->findChild<ConnectionEditor*>(); // in the tab of the other server
     QVERIFY(dialog);
     QVERIFY(allText(*dialog).contains(QStringLiteral("Change detection")));
     listen = dialog->findChild<QComboBox*>(QStringLiteral("listen"));
