@@ -62,7 +62,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     m_columns->addWidget(m_graph, 0, Qt::AlignVCenter);
 }
 
-QLabel* TraceFindingCard::labelOf(QLabel* field) const { return static_cast<QLabel*>(m_form->labelForField(field)); }
+QLabel* TraceFindingCard::labelOf(QLabel* field) const { return qobject_cast<QLabel*>(m_form->labelForField(field)); }
 
 void TraceFindingCard::setField(QLabel* field, const QString& text)
 {

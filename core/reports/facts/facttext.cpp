@@ -257,7 +257,7 @@ QList<QStringList> clientsFactsTable(const FactSheet& sheet, const KeyActivity& 
     QStringList otherCommands;
     for (const QList<AlikeAccesses> groups = groupedAccesses(accesses); const AlikeAccesses& group : groups) {
         if (table.size() <= mostSummarizedCommands)
-            table.append({ alikeClientsText(group.members, true), alikeCommandText(group) });
+            table.append(QStringList { alikeClientsText(group.members, true), alikeCommandText(group) });
         else
             otherCommands += group.command;
     }
@@ -291,7 +291,7 @@ QList<QStringList> endingsTable(const QList<HoldEndFacts>& holds, qint64 nowMs)
         const QString bound = last->isLengthExact ? QString() : QStringLiteral("\u2265 ");
         const QString length
             = last->heldMs ? QString(bound + measuredLengthText(*last->heldMs)) : FactWords::tr("unknown");
-        table.append({ ending, length, factAge(nowMs - last->atMs) });
+        table.append(QStringList { ending, length, factAge(nowMs - last->atMs) });
         last = earlier;
     }
     return table;

@@ -1931,8 +1931,7 @@ void TestAlertJudge::anOwnHoldRaisesNoAlert()
     const QByteArray token = "operator@laptop:4711:5f0c1d2e3b4a5968";
     const auto isNoticed = [&token] {
         ToldWatch watch;
-        LockRecord lock = watch.unrenewed("lock:settlement", token);
-        lock.hasToken = true;
+        const LockRecord lock = watch.unrenewed("lock:settlement", token);
         watch.change(lock);
         const bool hasAlert = !watch.wait(10min).isEmpty();
         return std::pair(hasAlert, mayHaveProblem(lock));

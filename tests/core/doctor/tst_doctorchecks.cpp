@@ -46,6 +46,7 @@ private Q_SLOTS:
     void alikeFindingsAreOne();
     void largeAnswersAreRefused();
     void examplesOfGlobs();
+    void aRedlockDefectNeedsARedlock();
 };
 
 namespace {
@@ -561,6 +562,24 @@ void ChecksTest::examplesOfGlobs()
     QCOMPARE(exampleOf("lock:*"), QByteArray("lock:x"));
     QCOMPARE(exampleOf("a?[bc]\\*d"), QByteArray("axb*d"));
     QCOMPARE(exampleOf("open["), QByteArray("openx"));
+}
+
+void ChecksTest::aRedlockDefectNeedsARedlock()
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    for (const bool isRedlock : { false, true }) {
+        DeploymentAnswers all { plainScope(), {}, std::nullopt };
+        all.scope.isQuorumGroup = isRedlock;
+        std::vector<KeptReply> exists;
+        for (const FamilyFingerprint& known : registry.fingerprints()) {
+            KeptReply& one = exists.emplace_back();
+            one.kind = ReplyKind::Integer;
+            one.integer = registry.name(known.family) == QLatin1StringView("redis-semaphore") ? 1 : 0;
+        }
+        all.nodes.push_back(nodeAt(QStringLiteral("a")));
+        all.nodes.back().keep(fingerprintCommand(registry), array(std::move(exists)));
+        QCOMPARE(judgedAll("libraries", all).value(0).severity == Severity::Warning, isRedlock);
+    }
 }
 
 QTEST_GUILESS_MAIN(ChecksTest)
