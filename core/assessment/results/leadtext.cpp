@@ -197,7 +197,7 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
     if (lead.isOfCrowd)
         facts += LeadWords::tr("More than %1 keys have similar names.").arg(mostSimilarKeys);
     if (!lead.isAgeProven)
-        facts += LeadWords::tr("That time is unproven.");
+        facts += LeadWords::tr("The hold may be younger, because its start was not observed.");
     if (!lead.name.isEmpty())
         facts += LeadWords::tr("Name: %1.").arg(lead.name);
     if (lead.total > 0)
