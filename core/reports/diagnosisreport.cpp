@@ -7,6 +7,7 @@
 #include "assessment/results/leadtext.h"
 #include "assessment/search/queryanswer.h"
 #include "assessment/storytext.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -23,6 +24,7 @@
 #include "reports/diagnosis/reportentries.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
+#include "table/possiblelist.h"
 
 #include <QCoreApplication>
 
@@ -149,6 +151,22 @@ QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentS
 
     if (omitted > 0)
         lines += IncidentText::tr("%n more groups are not shown.", nullptr, pluralCount(omitted));
+    return lines;
+}
+
+/// A possible lock becomes a lead only after a minute, but a holder can die sooner.
+QStringList youngPossibleLockLines(const Incident& incident)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    QStringList lines;
+    for (const PossibleLock& key : incident.possibleLocks) {
+        const bool isLikely = key.deadline == noDeadline && key.crowd == 0 && !key.isOnlyByValue;
+        const auto hasKey = [&key](const GroupSummary& group) { return group.keys.contains(key.key); };
+        const bool isYoung = diagnosis.takenAt - key.unchangedSince < threshold::oldHold;
+        if (isLikely && isYoung && std::ranges::none_of(diagnosis.groups, hasKey))
+            lines += IncidentText::tr("Possible lock, too recent to judge: %1")
+                         .arg(possibleLockLine(key, diagnosis.takenAt));
+    }
     return lines;
 }
 
@@ -400,6 +418,8 @@ void addOmissions(Incident& incident, const WatchStatus& status)
     // The report of one key describes that key anyway.
     const bool isOfOneKey = incident.answer && incident.answer->query.kind() == LockQuery::Kind::Key;
     incident.nonLocks = isOfOneKey ? 0 : status.nonLocks;
+    if (!incident.answer)
+        incident.possibleLocks = likeliestPossibleLocks(status.possibleSample, {}, incident.diagnosis.takenAt);
 }
 
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
@@ -415,7 +435,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
-    QStringList closing = youngLockLines(diagnosis, findings.sections, isFull);
+    QStringList closing = youngLockLines(diagnosis, findings.sections, isFull) + youngPossibleLockLines(incident);
     if (findings.omittedProblems > 0) {
         closing += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
             pluralCount(findings.omittedProblems));

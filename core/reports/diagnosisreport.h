@@ -4,6 +4,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
+#include "locks/status/possiblelock.h"
 #include "problems/recordedincident.h"
 #include "reports/facts/evictions.h"
 #include "reports/facts/factsheet.h"
@@ -30,6 +31,7 @@ struct Incident {
     QList<FactSheet> facts {}; ///< from factSheetsOf()
     QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
     quint64 nonLocks = 0; ///< see WatchStatus
+    QList<PossibleLock> possibleLocks {}; ///< the likeliest; empty for a query
     Evictions evictions {}; ///< during the observation
 };
 

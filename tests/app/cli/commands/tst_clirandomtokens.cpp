@@ -206,6 +206,10 @@ void CliRandomTokensTest::aPossibleLockIsOnlyALead()
         QVERIFY2(!report.contains("force-release") && !report.contains("bandoned"), report.constData());
     }
 
+    server.cli.ask({ "SET", "weekly/digest", randomUuidHex() });
+    const QByteArray young = server.diagnosis();
+    QVERIFY2(young.contains("too recent to judge: weekly/digest (no TTL"), young.constData());
+
     QCOMPARE(server.run(u"families --mark nightly-report lock"_s).status, 0);
     server.abandon("nightly-report");
     const QByteArray marked = server.diagnosis();
