@@ -12,7 +12,7 @@ set(fast
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/holds/(announcedholds|holdending|lossevidence)"
-    "watch/state/(changetriage|fieldowners|holdendings|holdreviewer|lockeventwriter|losscheck|nameforms|renewalhistories|routinereads)"
+    "watch/state/(changetriage|droppedchanges|fieldowners|holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/((effects|sums|waits|keys)/[a-z]+|commands/(command|hold)[a-z]+|node/(nodetrace|capturefilter))"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"

@@ -44,7 +44,7 @@ void addStatusLimits(LockHistory& history, const WatchStatus& status)
         const bool isMissingNode
             = spot.kind == Kind::UnreachableNode && status.link == LinkState::Ready && !status.gapOpen;
         if (isMissingNode || spot.kind == Kind::Replica || spot.kind == Kind::PartialDeployment
-            || spot.kind == Kind::DatabasesLeftOut)
+            || spot.kind == Kind::DatabasesLeftOut || spot.kind == Kind::DroppedChanges)
             addServerSpot(history, spot);
     }
 }

@@ -120,6 +120,8 @@ void RecentHolds::take(const LockDelta& delta, const Events& events, qint64 atMs
         if (lock->extras->waiters >= 0 || lock->extras->holders)
             batch.states.push_back(lock);
     }
+    if (m_status.hasDroppedChanges || delta.status.hasDroppedChanges)
+        m_droppedChangesMs = atMs;
     m_status = delta.status;
     m_lastMs = atMs;
     if (events->empty() && batch.states.empty() && batch.droppedSinceMs == 0)
@@ -158,7 +160,11 @@ LockHistory RecentHolds::history(
             for (const SharedLock& lock : batch.states)
                 segment.addState(*lock);
         }
-        return segment.finish(held, m_status);
+
+        // Brief holds stay missing after the watch has caught up.
+        WatchStatus status = m_status;
+        status.hasDroppedChanges = status.hasDroppedChanges || m_droppedChangesMs >= std::max(firstMs, query.sinceMs);
+        return segment.finish(held, status);
     });
 }
 

@@ -39,6 +39,7 @@ private:
     size_t m_changeCount = 0;
     qint64 m_firstMs = 0;
     qint64 m_lastMs = 0;
+    qint64 m_droppedChangesMs = 0; ///< when the status last had dropped changes; 0: never
 };
 
 } // namespace lockscope

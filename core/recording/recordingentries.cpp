@@ -154,7 +154,7 @@ QCborMap mapOf(const WatchStatus& status)
         if (const Trouble trouble = troubleOf(error); hidesLocks(trouble) || trouble == Trouble::ReadOnlyReplica)
             troubles.append(QCborArray { QString(troubleName(trouble)), error.endpoint });
     }
-    return { { QStringLiteral("nodes"), nodes }, { QStringLiteral("databases"), databases },
+    QCborMap map { { QStringLiteral("nodes"), nodes }, { QStringLiteral("databases"), databases },
         { QStringLiteral("left_out"), leftOut }, { QStringLiteral("troubles"), troubles },
         { QStringLiteral("sampled"), qint64(status.sampledOut) }, { QStringLiteral("db"), status.database },
         { QStringLiteral("link"), int(status.link) },
@@ -166,6 +166,9 @@ QCborMap mapOf(const WatchStatus& status)
         { QStringLiteral("complete"), status.completeness.complete },
         { QStringLiteral("possible"), qint64(status.possible) },
         { QStringLiteral("unreadable"), qint64(status.unreadable) } };
+    if (status.hasDroppedChanges)
+        map.insert(QStringLiteral("dropped"), true);
+    return map;
 }
 
 /// An enumerator that this version does not know is the last one that it does.
@@ -214,6 +217,7 @@ WatchStatus statusFrom(const QCborMap& map)
     status.completeness.complete = map.value(QStringLiteral("complete")).toBool();
     status.possible = quint64(map.value(QStringLiteral("possible")).toInteger());
     status.unreadable = quint64(map.value(QStringLiteral("unreadable")).toInteger());
+    status.hasDroppedChanges = map.value(QStringLiteral("dropped")).toBool();
     status.sampledOut = quint64(map.value(QStringLiteral("sampled")).toInteger());
     for (const QCborValue& database : map.value(QStringLiteral("left_out")).toArray())
         status.databasesLeftOut.append(qint32(database.toInteger()));

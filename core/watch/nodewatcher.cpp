@@ -184,6 +184,7 @@ void NodeWatcher::stop()
     m_roleCheck.end();
     m_probed = false;
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_replica.stop();
     m_verifier.stop();
@@ -333,6 +334,7 @@ void NodeWatcher::handleLinkLost(const Error& error)
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer, &m_pulseTimer })
         timer->stop();
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_replica.stop();
     m_verifier.stop();
@@ -502,6 +504,7 @@ void NodeWatcher::startPass(bool thorough)
     if (m_gap.wasEverWhole())
         m_roleCheck.ask();
     const bool areReadsHarmless = m_isNoTouchOn || readEffectOf(m_roleCheck.facts()) == ReadEffect::None;
+    m_passMark = m_verifier.dropped().beginScan();
     m_passes.start(m_options.pace, thorough || m_isDeepWanted,
         m_options.deep || m_isDeepWanted || (m_options.isDeepIfHarmless && areReadsHarmless));
     searchFirst();
@@ -512,7 +515,7 @@ void NodeWatcher::startOrPostponePass()
 {
     const SteadyTime scannedAt = m_passes.progress().completedAt.value_or(SteadyTime());
     const auto sinceScan = std::chrono::duration_cast<Milliseconds>(m_clock.now() - scannedAt);
-    const Milliseconds postponement = scanPostponement(m_verifier.triage().takeLeftToScan(), m_keyCount, sinceScan);
+    const Milliseconds postponement = scanPostponement(m_tracker.triage().takeLeftToScan(), m_keyCount, sinceScan);
     const bool isUpToDate = m_gap.isWhole() && hearsEverything() && !m_readError;
     if (!isUpToDate || postponement == 0ms)
         return startPass(!m_gap.isWhole());
@@ -565,7 +568,10 @@ void NodeWatcher::handlePassCompleted()
         m_tracker.reviewAllHolds();
     }
     m_isDeepWanted = false;
-    const quint64 deferred = m_verifier.triage().dropped();
+    m_verifier.dropped().forgetExcessBefore(m_passMark);
+    if (isScanningOnReplica())
+        m_verifier.dropped().forgetBefore(m_passMark); // such a pass skips no key
+    const quint64 deferred = m_verifier.dropped().total();
     if (m_options.follow)
         m_passes.backfill(std::exchange(m_deferredBefore, deferred) != deferred || !hearsEverything());
     m_roleCheck.notePass();
@@ -668,7 +674,8 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     }
     status.eventsTotal = m_eventsTotal;
     status.eventsMerged = m_verifier.queue().merged();
-    status.eventsDeferred = m_verifier.triage().dropped();
+    status.eventsDeferred = m_verifier.dropped().total();
+    status.hasDroppedChanges = m_verifier.dropped().mayHideLocks();
     status.pollInterval
         = status.listening == ListenMode::Polling ? passInterval() + m_passes.lastDuration() : Milliseconds(0);
 }
@@ -765,6 +772,7 @@ void NodeWatcher::recoverFromStall()
     m_probed = m_isSilent = m_awaitsLossCheck = false;
     m_roleCheck.end();
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_feed.stop();
     probe();
@@ -780,6 +788,7 @@ void NodeWatcher::pulse()
     m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
     noteSilence();
+    followDroppedChanges();
     if (std::ranges::any_of(m_roleCheck.facts().troubles, preventsRenewals))
         m_tracker.noteInterruption();
     m_connection.send({ "DBSIZE" }, [this, sentAt = m_pulsedAt](const Result<ReplyView>& reply) {
@@ -807,6 +816,21 @@ void NodeWatcher::pulse()
     } else if (!m_verifier.queue().serverClock().isPrecise()) {
         readClock();
     }
+}
+
+void NodeWatcher::followDroppedChanges()
+{
+    const bool hasDropped = m_verifier.dropped().mayHideLocks();
+    if (std::exchange(m_hadDroppedChanges, hasDropped) != hasDropped)
+        Q_EMIT statusChanged();
+
+    const auto keys = quint64(std::max<qint64>(m_keyCount, 0));
+    if (!m_probed || !m_catchUp.takeTurn(keys))
+        return;
+    if (!isScanningOnReplica())
+        m_catchUp.start(m_options.pace, keys);
+    else if (m_gap.isWhole() && !m_passes.isRunning())
+        startPass(false); // the operator wants no SCAN on the master
 }
 
 void NodeWatcher::readFingerprints()

@@ -7,6 +7,7 @@
 #include "watch/jobwatch.h"
 #include "watch/listening/changefeed.h"
 #include "watch/notificationbarrier.h"
+#include "watch/scanning/catchupscan.h"
 #include "watch/scanning/passrunner.h"
 #include "watch/serverrolecheck.h"
 #include "watch/state/lockverifier.h"
@@ -92,6 +93,8 @@ private:
     void schedulePass(Milliseconds wait);
     [[nodiscard]] Milliseconds passInterval() const;
     void pulse();
+    void followDroppedChanges();
+    [[nodiscard]] bool isScanningOnReplica() const { return !m_replica.source().replica.isEmpty(); }
     /// If this thread has not run for several seconds: the wall clock, in ms, of the last time that it did.
     [[nodiscard]] std::optional<qint64> stalledSinceMs() const;
     void confirmHeardUntil(qint64 heardUntilMs);
@@ -114,6 +117,7 @@ private:
     ServerRoleCheck m_roleCheck;
     ScanReplica m_replica;
     PassRunner m_passes;
+    CatchUpScan m_catchUp { m_connection, m_clock, m_verifier.queue(), m_verifier.dropped() };
     Scanner m_search; ///< of m_sought, beside the first pass
     ChangeFeed m_feed;
     NotificationBarrier m_barrier { m_feed, m_clock, m_tracker };
@@ -142,7 +146,9 @@ private:
     bool m_passAgain = false;
     bool m_isDeepWanted = false; ///< until a deep pass has completed
     bool m_isNoTouchOn = false; ///< CLIENT NO-TOUCH, on this connection
-    quint64 m_deferredBefore = 0; ///< ChangeTriage::dropped() after the last pass
+    quint64 m_deferredBefore = 0; ///< DroppedChanges::total() after the last pass
+    DroppedChanges::Mark m_passMark = 0; ///< of the running or last pass
+    bool m_hadDroppedChanges = false; ///< at the latest pulse
     int m_quietPasses = 0; ///< completed since the last event or gap
     bool m_awaitsLossCheck = false; ///< a pass has ended, and some of its readings are deferred
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look

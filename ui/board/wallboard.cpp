@@ -100,6 +100,7 @@ void WallBoard::showFigures(const LockFigures& figures)
     if (!isCurrent(health))
         return m_held->show(QStringLiteral("?"), Tone::Neutral);
     const QString remark = health != Health::Live ? tr("so far")
+        : status.hasDroppedChanges                ? tr("some changes were not read")
         : status.sampledOut > 0                   ? tr("large groups of similar keys were sampled")
                                                   : QString();
     if (const qint64 quietSinceMs = m_session.trace().tally().quietSinceMs; quietSinceMs != 0)

@@ -59,7 +59,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.unreadable > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks found in the readable keys"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
-    if (health != Health::Live)
+    if (health != Health::Live || status.hasDroppedChanges)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
             coverageOf(status).summary() };
     if (status.sampledOut > 0)

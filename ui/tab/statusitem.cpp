@@ -99,6 +99,8 @@ QString statusItemTip(const WatchStatus& status, const QString& user, SteadyTime
     lines += scanSummaryText(status, now);
     lines += omissionTexts(status, user);
     lines += sampledOutText(status);
+    if (status.hasDroppedChanges)
+        lines += droppedChangesSpot().message;
     lines += scanTexts(status);
 
     if (status.link == LinkState::Ready)

@@ -14,6 +14,7 @@
 #include "cli/tui/lockboard.h"
 #include "cli/tui/pastplayer.h"
 #include "locks/changes/lockmirror.h"
+#include "locks/status/coverage.h"
 #include "locks/status/omissiontext.h"
 #include "locks/status/scantext.h"
 #include "recording/replay.h"
@@ -153,6 +154,7 @@ private:
     QString m_saidScan;
     QStringList m_saidOmissions;
     bool m_saidSampling = false;
+    bool m_saidDropping = false;
     quint64 m_leftOut = 0; ///< events that were not written
     QSet<QString> m_saidTroubles;
     QSet<QString> m_saidRefusals; ///< during the current outage
@@ -336,6 +338,8 @@ void Watch::lookAtOmissions(const WatchStatus& status)
         return;
     if (status.sampledOut > 0 && !std::exchange(m_saidSampling, true))
         m_session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(status)));
+    if (status.hasDroppedChanges && !std::exchange(m_saidDropping, true))
+        m_session.note(droppedChangesSpot().message);
     const QStringList omissions = omissionTexts(status, m_session.invocation().deployment.specs.first().user);
     if (omissions == m_saidOmissions)
         return;

@@ -543,8 +543,8 @@ void LockMemory::finishAgeSearch(AgeSearch& search)
 QSet<LockPlace> LockMemory::endedFlags()
 {
     const WatchStatus& status = m_watch->status();
-    const bool seesEveryKey
-        = hasReadAllChanges(status) && status.completeness.complete && status.sampledOut == 0 && status.unreadable == 0;
+    const bool seesEveryKey = hasReadAllChanges(status) && status.completeness.complete && status.sampledOut == 0
+        && status.unreadable == 0 && !status.hasDroppedChanges;
 
     QSet<LockPlace> ended;
     for (const LockPlace& place : std::as_const(m_storedFlags)) {

@@ -19,7 +19,7 @@ namespace {
 constexpr std::array blindSpotNames { "not_assessed", "unreachable_node", "partial_deployment", "replica", "failover",
     "slot_move", "scan_unfinished", "gap", "unreadable_keys", "sampled_keys", "long_keys", "databases_left_out",
     "unknown_ages", "unparsed_input", "stalled_consumer", "trace_not_run", "trace_stopped", "not_recorded",
-    "not_checked", "waiters_unseen" };
+    "not_checked", "waiters_unseen", "dropped_changes" };
 static_assert(blindSpotNames.size() == BlindSpot::kindCount);
 
 void addUnreachableNodes(Coverage& coverage, const WatchStatus& status)
@@ -184,6 +184,8 @@ Coverage coverageOf(const WatchStatus& status)
         coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate(
                 "lockscope::Coverage", "too many locks are contended to keep the waiters of all of them") });
+    if (status.hasDroppedChanges)
+        coverage.add(droppedChangesSpot());
     if (status.sampledOut > 0)
         coverage.add(sampledKeysSpot(status.sampledOut));
     return coverage;
@@ -219,6 +221,14 @@ BlindSpot sampledKeysSpot(quint64 keys)
     return { BlindSpot::Kind::SampledKeys,
         QCoreApplication::translate(
             "lockscope::Omissions", "%n keys were skipped based on sampling", nullptr, pluralCount(keys)),
+        false };
+}
+
+BlindSpot droppedChangesSpot()
+{
+    return { BlindSpot::Kind::DroppedChanges,
+        QCoreApplication::translate(
+            "lockscope::Coverage", "keys changed too fast to be read, so locks without lock-like names may be missing"),
         false };
 }
 

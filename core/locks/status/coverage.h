@@ -34,8 +34,9 @@ struct BlindSpot {
         NotRecorded, ///< the recording does not include that period or those locks
         NotChecked, ///< a check could not get the facts that it needs
         WaitersUnseen, ///< no client that polls a lock could be detected
+        DroppedChanges, ///< keys changed faster than the watch may read them
     };
-    static constexpr int kindCount = int(Kind::WaitersUnseen) + 1;
+    static constexpr int kindCount = int(Kind::DroppedChanges) + 1;
 
     Kind kind = Kind::NotAssessed;
     QString message; ///< translated; one sentence without a final period
@@ -92,6 +93,7 @@ void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);
 
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);
+[[nodiscard]] BlindSpot droppedChangesSpot();
 [[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys);
 [[nodiscard]] BlindSpot unreachableNodeSpot(const QString& node);
 

@@ -61,6 +61,8 @@ ListStatus listStatusAfterScan(const WatchStatus& status)
 {
     const bool detectsChanges
         = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
+    if (detectsChanges && status.hasDroppedChanges)
+        return { ListStatus::Gap::None, ListStatusText::tr("Live · some changes not read") };
     if (detectsChanges) {
         return { ListStatus::Gap::None,
             status.sampledOut > 0 ? ListStatusText::tr("Live · similar keys sampled") : ListStatusText::tr("Live") };

@@ -177,6 +177,7 @@ struct WatchStatus : ServerStatus {
     quint64 eventsTotal = 0; ///< notifications, or keys named by tracking, that concerned watched keys
     quint64 eventsMerged = 0; ///< of these, how many fell on a key that was waiting to be read already
     quint64 eventsDeferred = 0; ///< of these, how many were left to the next pass: too many keys at a time
+    bool hasDroppedChanges = false; ///< the keys of some deferred events have not been read yet
     double eventsPerSecond = 0;
     double commandsPerSecond = 0; ///< that we cause the server
     double bytesPerSecond = 0; ///< both ways

@@ -78,6 +78,7 @@ struct ChangeHints {
     bool byEvent = false; ///< a notification, or tracking, led to this reading
     bool byPass = false; ///< a pass over the key space did
     bool wasSkipped = false; ///< an earlier scan may have skipped the key, so a lock in it need not be new
+    bool wasDropped = false; ///< the key has changed, but there was no room to read it then
     bool unnamed = false; ///< it went by without naming the key, and nothing was heard of it since
     bool written = false; ///< `set`, `hincrby`, `restore`…: possibly acquired
     bool extended = false; ///< `expire`: its deadline was set
@@ -101,6 +102,7 @@ struct ChangeHints {
         hops = std::max(hops, later.hops);
         byPass = byPass || later.byPass;
         wasSkipped = wasSkipped || later.wasSkipped;
+        wasDropped = wasDropped || later.wasDropped;
         extended = extended || later.extended;
         touched = touched || later.touched;
         verbsHeard = verbsHeard || later.verbsHeard;

@@ -22,6 +22,7 @@ constexpr qint64 usualLeaseMs = 300'000;
 constexpr quint32 crowdedMatches = 500;
 /// The type filter is dropped for a scan if most of this many matches have the library's type.
 constexpr quint64 typeFilterTrial = 30'000;
+constexpr qsizetype mostCaughtUpLocks = 100'000;
 
 /// Keys that one piece of code has written have the same profile, or one of a few.
 size_t screenProfileOf(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
@@ -151,6 +152,8 @@ void KeySelector::beginScan(quint64 keysExpected, bool isDeep, bool isFresh)
     m_isSampling = !m_isExplicit && !isDeep && (keysExpected == 0 || keysExpected > smallDatabase);
     m_unsampled = keysExpected == 0 ? smallDatabase : 0;
     m_sampler.beginScan(isFresh);
+    if (isFresh)
+        m_caughtUp.clear();
     if (std::exchange(m_crowdedKeys, 0) < crowdedMatches)
         m_crowded.reset();
     m_crowdedOfOtherType = 0;
@@ -206,18 +209,26 @@ bool KeySelector::admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, 
     if (isLongerString(key, kind, maximumShapeBytes))
         return false;
     const bool isPlausible = hasPlausibleSize(key, kind, ttlMs);
-    if (hints.byEvent)
+    if (hints.byEvent || hints.wasDropped)
         return isPlausible;
     return (m_isDeep && hints.byPass)
         || m_sampler.admitWithin(
             key, screenProfileOf(key, kind, ttlMs), isPlausible ? touchedLookalikes : 0, hints.byPass);
 }
 
-void KeySelector::noteRead(QByteArrayView key)
+void KeySelector::noteRead(QByteArrayView key, const ChangeHints& hints)
 {
     const bool canSkip = !m_isExplicit && (m_isSampling || m_effect != ReadEffect::None);
     const Hint hint = canSkip ? nameHintOf(key) : Hint::Strong;
     if (hint == Hint::Strong || !m_known.isLock(key))
+        return;
+    // Catching up with changes must not make the unchanged keys of a cache look recently used.
+    if (hints.wasDropped && m_effect != ReadEffect::None) {
+        if (m_caughtUp.size() >= mostCaughtUpLocks)
+            m_caughtUp.clear();
+        m_caughtUp.insert(qHash(key));
+    }
+    if (!m_caughtUp.isEmpty() && m_caughtUp.contains(qHash(key)))
         return;
     // No key of the crowded pattern's own type was skipped.
     if (hint == Hint::Crowded && m_crowded && m_known.typeOf(key) == m_typed[*m_crowded].filter.type)

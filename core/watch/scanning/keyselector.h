@@ -8,6 +8,8 @@
 #include "watch/state/locktracker.h"
 #include "watch/state/readscreen.h"
 
+#include <QSet>
+
 namespace lockscope {
 
 /// Chooses the keys of one database that are worth reading. Keys whose names suggest a lock are always read; the others
@@ -53,7 +55,7 @@ public:
 
     [[nodiscard]] bool screens(QByteArrayView key, const ChangeHints& hints) override;
     [[nodiscard]] bool admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& hints) override;
-    void noteRead(QByteArrayView key) override;
+    void noteRead(QByteArrayView key, const ChangeHints& hints) override;
 
 private:
     enum class Hint : quint8 {
@@ -75,6 +77,7 @@ private:
     const bool m_isExplicit;
     LateKeys m_onLateKeys;
     KeySampler m_sampler;
+    QSet<size_t> m_caughtUp; ///< hashes of the locks that only a dropped change has revealed
     const FamilyRegistry* m_indexed = nullptr; ///< whose key patterns `m_patterns` has
     NameIndex m_patterns; ///< its owners are Form, Strong, and from Crowded on, the entries of `m_typed`
     std::vector<TypedPattern> m_typed;

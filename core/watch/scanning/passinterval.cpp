@@ -33,6 +33,12 @@ Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceSc
     return mayWait ? std::max(longestRest - sinceScan, 0ms) : 0ms;
 }
 
+Milliseconds catchUpInterval(quint64 keys, double keysPerSecond)
+{
+    const double namesPerSecond = 2 * std::max(keysPerSecond, 1.0);
+    return std::clamp(Milliseconds(qint64(double(keys) / namesPerSecond * 1000)), shortestRest, longestRest);
+}
+
 Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses)
 {
     constexpr int passesUntilQuiet = 10;

@@ -25,6 +25,10 @@ enum class LeftToScan : quint8 {
 /// scan reads, so frequent scans would only add load. `sinceScan`: since the previous scan ended.
 [[nodiscard]] Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceScan);
 
+/// The time between two scans of names for dropped changes. It grows with the database, so that the server returns
+/// about two names for each read of the budget.
+[[nodiscard]] Milliseconds catchUpInterval(quint64 keys, double keysPerSecond);
+
 /// Lengthens `rest` once `quietPasses` consecutive passes have completed without any event.
 [[nodiscard]] Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses);
 

@@ -2,8 +2,10 @@
 #include "watch/state/changetriage.h"
 
 #include "base/text/letters.h"
+#include "watch/state/similarkeys.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -21,6 +23,13 @@ constexpr double budgetShareAhead = 1.0 / 3;
 /// Each priority of unlikely locks may take this part of the backlog.
 constexpr size_t backlogShareDivisor = 10;
 
+constexpr size_t exactFormCount = 4093;
+/// A temporary key that is used once or twice is not worth any probe.
+constexpr quint8 outrunsBeforeProbes = 3;
+constexpr quint8 mostProbedOutruns = 40;
+/// Even, so that the read of the next change asks for the other type.
+constexpr quint8 probesPerOutrun = 8;
+
 } // namespace
 
 void ChangeTriage::RecentCount::add(qint64 now)
@@ -31,14 +40,6 @@ void ChangeTriage::RecentCount::add(qint64 now)
 }
 
 bool ChangeTriage::Form::storesData() const { return dataScore >= readsToLearnData; }
-
-ChangeTriage::ChangeTriage(const Clock& clock, const VerifyQueue& queue, const LoadBudget& budget, size_t backlogLimit)
-    : m_clock(clock)
-    , m_queue(queue)
-    , m_budget(budget)
-    , m_backlogLimit(backlogLimit)
-{
-}
 
 /// If the server announces the commands, a hash with a TTL stands out among strings, and among hashes without one.
 ChangeTriage::Form& ChangeTriage::formOf(QByteArrayView key, WrittenType written)
@@ -58,10 +59,10 @@ ChangeTriage::Form& ChangeTriage::formOf(QByteArrayView key, WrittenType written
     return m_forms[qHashMulti(0, m_shapes.shapeOf(key), separators, int(kind))];
 }
 
-bool ChangeTriage::takeShare(Form& form, WrittenType written)
+bool ChangeTriage::takeShare(Form& form, WrittenType written, const LoadBudget& budget)
 {
     const qint64 second = std::chrono::floor<std::chrono::seconds>(m_clock.now().time_since_epoch()).count();
-    const double keysPerSecond = m_budget.isLimited() ? m_budget.keysPerSecond() : usualVerifyRate;
+    const double keysPerSecond = budget.isLimited() ? budget.keysPerSecond() : usualVerifyRate;
     const double shareOfKind = keysPerSecond * budgetShareAhead;
 
     // Few locks are structures without a TTL, so all such writes have one share, however many forms they have.
@@ -82,30 +83,30 @@ bool ChangeTriage::takeShare(Form& form, WrittenType written)
     return form.writes.current <= std::max<double>(share, readsToLearnData);
 }
 
-bool ChangeTriage::hasRoom(VerifyQueue::Priority priority) const
+bool ChangeTriage::Room::hasPlace(VerifyQueue::Priority priority) const
 {
-    const size_t ofBacklog = m_backlogLimit / backlogShareDivisor;
-    const size_t ofOneSecond = m_budget.isLimited() ? size_t(m_budget.keysPerSecond()) + 1 : ofBacklog;
-    return m_queue.waiting(priority) < std::min(ofBacklog, ofOneSecond);
+    const size_t ofBacklog = backlogLimit / backlogShareDivisor;
+    const size_t ofOneSecond = budget.isLimited() ? size_t(budget.keysPerSecond()) + 1 : ofBacklog;
+    return queue.waiting(priority) < std::min(ofBacklog, ofOneSecond);
 }
 
-std::optional<VerifyQueue::Priority> ChangeTriage::admit(QByteArrayView key, WrittenType written, bool isLikelyLock)
+std::optional<VerifyQueue::Priority> ChangeTriage::admit(
+    QByteArrayView key, WrittenType written, bool isLikelyLock, const Room& room)
 {
     using Priority = VerifyQueue::Priority;
-    const bool isQueued = m_queue.contains(key);
+    const bool isQueued = room.queue.contains(key);
     if (isLikelyLock)
-        return isQueued || m_queue.backlog() < m_backlogLimit ? std::optional(Priority::Normal) : std::nullopt;
+        return isQueued || room.queue.backlog() < room.backlogLimit ? std::optional(Priority::Normal) : std::nullopt;
 
     Form& form = formOf(key, written);
-    const bool isWithinShare = takeShare(form, written);
-    if (isWithinShare && form.hasLocks && m_queue.backlog() < m_backlogLimit)
+    const bool isWithinShare = takeShare(form, written, room.budget);
+    if (isWithinShare && form.hasLocks && room.queue.backlog() < room.backlogLimit)
         return Priority::Normal;
 
     const Priority priority = isWithinShare ? Priority::Changed : Priority::Flood;
-    if (isQueued || hasRoom(priority))
+    if (isQueued || room.hasPlace(priority))
         return priority;
 
-    ++m_dropped;
     const bool isCacheTraffic = priority == Priority::Flood && form.storesData();
     m_leftToScan = std::max(m_leftToScan, isCacheTraffic ? LeftToScan::CacheTraffic : LeftToScan::PossibleLocks);
     return {};
@@ -140,6 +141,97 @@ KeyType ChangeTriage::expectedTypeOf(QByteArrayView key, WrittenType written)
 
     // In a mixed group, a wrong guess would cost the strings a round trip, which a brief hold may not outlast.
     return form.stringReads > 0 ? KeyType::String : form.type;
+}
+
+const ChangeTriage::ExactForm* ChangeTriage::findCandidate(QByteArrayView key) const
+{
+    if (!m_hasCandidates)
+        return nullptr;
+
+    const size_t hash = SimilarKeys::formOf(key);
+    const ExactForm& form = m_exactForms[hash % exactFormCount];
+    return form.hash == hash && !form.isData ? &form : nullptr;
+}
+
+ChangeTriage::ExactForm& ChangeTriage::exactFormOf(QByteArrayView key)
+{
+    m_exactForms.resize(exactFormCount);
+    const size_t hash = SimilarKeys::formOf(key);
+    ExactForm& form = m_exactForms[hash % exactFormCount];
+    if (form.hash != hash)
+        form = { .hash = hash };
+    return form;
+}
+
+quint32 ChangeTriage::noteHashLock(QByteArrayView key, FamilyId family)
+{
+    ExactForm& form = exactFormOf(key);
+    form.family = family;
+    m_hasCandidates = true;
+    return std::exchange(form.outruns, 0);
+}
+
+/// The many forms of a cache must not displace those of locks.
+bool ChangeTriage::hasRoomForForm(QByteArrayView key) const
+{
+    if (m_exactForms.empty())
+        return true;
+
+    const size_t hash = SimilarKeys::formOf(key);
+    const ExactForm& form = m_exactForms[hash % exactFormCount];
+    return form.hash == hash || form.family == FamilyId::None;
+}
+
+void ChangeTriage::noteData(QByteArrayView key)
+{
+    if (!hasRoomForForm(key))
+        return;
+
+    ExactForm& form = exactFormOf(key);
+    form = { .hash = form.hash, .isData = true };
+}
+
+void ChangeTriage::noteOutrun(QByteArrayView key)
+{
+    if (!hasRoomForForm(key))
+        return;
+
+    ExactForm& form = exactFormOf(key);
+    if (form.isData || form.family != FamilyId::None || form.outruns > mostProbedOutruns)
+        return;
+
+    ++form.outruns;
+    const bool isProbed = form.outruns >= outrunsBeforeProbes && form.outruns <= mostProbedOutruns;
+    form.probesLeft = isProbed ? probesPerOutrun : 0;
+    m_hasCandidates = m_hasCandidates || isProbed;
+}
+
+bool ChangeTriage::takeProbe(QByteArrayView key)
+{
+    const ExactForm* form = findCandidate(key);
+    if (!form || form->probesLeft == 0 || form->family != FamilyId::None)
+        return false;
+
+    --exactFormOf(key).probesLeft;
+    return true;
+}
+
+FamilyId ChangeTriage::familyOf(QByteArrayView key) const
+{
+    const ExactForm* form = findCandidate(key);
+    return form ? form->family : FamilyId::None;
+}
+
+KeyType ChangeTriage::probedTypeOf(QByteArrayView key) const
+{
+    const ExactForm* form = findCandidate(key);
+    if (!form)
+        return KeyType::String;
+
+    // Client tracking does not name the type, so the probes alternate.
+    const bool isProbed = form->outruns >= outrunsBeforeProbes && form->outruns <= mostProbedOutruns;
+    const bool isHashTurn = isProbed && (form->outruns + form->probesLeft) % 2 != 0;
+    return form->family != FamilyId::None || isHashTurn ? KeyType::Hash : KeyType::String;
 }
 
 } // namespace lockscope

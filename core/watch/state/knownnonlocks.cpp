@@ -96,11 +96,7 @@ void KnownNonLocks::add(QByteArrayView key, LockProspect prospect)
         m_keys.insert(hash, { m_heard ? LockProspect::Unlikely : prospect });
 }
 
-void KnownNonLocks::remove(QByteArrayView key)
-{
-    if (!m_keys.isEmpty())
-        m_keys.remove(hashOf(key));
-}
+bool KnownNonLocks::take(QByteArrayView key) { return !m_keys.isEmpty() && m_keys.remove(hashOf(key)); }
 
 void KnownNonLocks::clear() { m_keys = {}; }
 

@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <array>
+#include <tuple>
 
 namespace lockscope {
 
@@ -37,7 +38,9 @@ public:
     /// It was read, and is no lock. `prospect` matters only while polling.
     void add(QByteArrayView key, LockProspect prospect = LockProspect::Unlikely);
     /// Something speaks for reading it.
-    void remove(QByteArrayView key);
+    void remove(QByteArrayView key) { std::ignore = take(key); }
+    /// The same; returns whether the key was known.
+    [[nodiscard]] bool take(QByteArrayView key);
     void clear();
     /// A pass begins: it reads those whose turn in the round has come since the last one began.
     void beginPass();

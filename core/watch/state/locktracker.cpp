@@ -634,7 +634,7 @@ void LockTracker::reportHandovers(
 
 void LockTracker::noteHashLock(QByteArrayView key, FamilyId family)
 {
-    m_watched.events->noteMissed(2 * quint64(nameForms().noteHashLock(key, family)));
+    m_watched.events->noteMissed(2 * quint64(m_triage.noteHashLock(key, family)));
 }
 
 void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
@@ -730,7 +730,7 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
 FamilyId LockTracker::familyByName(QByteArrayView key)
 {
     const FamilyId ofKey = m_endings.announced().familyOfName(key);
-    return ofKey != FamilyId::None ? ofKey : m_nameForms.familyOf(key);
+    return ofKey != FamilyId::None ? ofKey : m_triage.familyOf(key);
 }
 
 void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)

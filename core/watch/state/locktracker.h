@@ -2,11 +2,11 @@
 #pragma once
 
 #include "locks/lockage.h"
+#include "watch/state/changetriage.h"
 #include "watch/state/holdendings.h"
 #include "watch/state/holdreviewer.h"
 #include "watch/state/keyclassifier.h"
 #include "watch/state/lockdeadlines.h"
-#include "watch/state/nameforms.h"
 #include "watch/state/passhistory.h"
 #include "watch/state/unlistedholds.h"
 #include "watch/state/unreadablekeys.h"
@@ -69,8 +69,8 @@ public:
     }
     /// The family of the locks that had this name, or a name of its form; None if there were none.
     [[nodiscard]] FamilyId familyByName(QByteArrayView key);
-    [[nodiscard]] NameForms& nameForms() { return m_nameForms; }
-    /// As in NameForms. The holds that were missed until now count as dropped events.
+    [[nodiscard]] ChangeTriage& triage() { return m_triage; }
+    /// As in ChangeTriage. The holds that were missed until now count as dropped events.
     void noteHashLock(QByteArrayView key, FamilyId family);
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
@@ -209,7 +209,7 @@ private:
     LockDeadlines m_deadlines;
     HoldReviewer m_reviewer;
     HoldEndings m_endings;
-    NameForms m_nameForms;
+    ChangeTriage m_triage { m_clock };
     PassHistory m_passes;
     UnreadableKeys m_unreadable;
     UnlistedHolds m_unlisted;

@@ -37,6 +37,19 @@ bool isImprecise(const LockStore::Slot& slot)
     return std::chrono::microseconds(slot.uncertaintyUs) > preciseDeadline;
 }
 
+/// The name of the lock whose release has written this key, as Redisson does. Empty for other keys.
+QByteArrayView lockOfUnlockLatch(QByteArrayView key)
+{
+    constexpr QByteArrayView prefix = "redisson_unlock_latch:";
+    const qsizetype requestId = key.startsWith(prefix) ? key.lastIndexOf(':') : -1;
+    if (requestId < prefix.size())
+        return {};
+
+    // Redisson encloses a name in braces unless the name has a hash tag of its own.
+    const QByteArrayView name = key.first(requestId).sliced(prefix.size());
+    return name.startsWith('{') && name.endsWith('}') ? name.sliced(1, name.size() - 2) : name;
+}
+
 } // namespace
 
 LockVerifier::LockVerifier(
@@ -52,7 +65,8 @@ LockVerifier::LockVerifier(
     , m_budget(clock, LoadBudget::limitsAt(options.pace, options.verifyRate))
     , m_queue(connection, clock, m_budget,
           [this](const KeyReading& reading, const ChangeHints& hints) { handleReading(reading, hints); })
-    , m_triage(clock, m_queue, m_budget, m_backlogLimit)
+    , m_triage(tracker.triage())
+    , m_dropped(clock)
     , m_nonLocks(clock)
     , m_waiters(connection, tracker, m_budget)
     , m_holders(connection, clock, tracker, m_budget)
@@ -152,7 +166,7 @@ KeyType LockVerifier::likelyTypeOf(QByteArrayView key, const ChangeHints& hints)
     if (known != KeyType::String || m_tracker.knows(key))
         return known;
 
-    const KeyType probed = m_tracker.nameForms().likelyTypeOf(key);
+    const KeyType probed = m_triage.probedTypeOf(key);
     if (probed != KeyType::String && hints.writtenType != WrittenType::String)
         return probed;
 
@@ -172,7 +186,7 @@ void LockVerifier::learnFromChange(const KeyEvent& event)
     const bool mayBeEnd = event.verb == KeyVerb::Touched || event.verb == KeyVerb::Deleted;
     if (mayBeEnd && m_queue.hasUnreadChange(event.key) && !m_tracker.knows(event.key)
         && m_tracker.familyByName(event.key) == FamilyId::None)
-        m_tracker.nameForms().noteOutrun(event.key);
+        m_triage.noteOutrun(event.key);
 }
 
 void LockVerifier::learnFromLatch(QByteArrayView lock)
@@ -211,7 +225,7 @@ void LockVerifier::learnFromReading(const KeyReading& reading, const ChangeHints
     if (reading.outcome == KeyReading::Outcome::Missing)
         probe(key);
     else if (!isLock && !mayAwaitTtl && !m_tracker.mayProveLock(key))
-        m_tracker.nameForms().noteData(key);
+        m_triage.noteData(key);
     else if (isLock && slot->record().type == KeyType::Hash && !isLockName(key))
         m_tracker.noteHashLock(key, slot->record().family);
 }
@@ -231,7 +245,7 @@ void LockVerifier::learnFromEndedHold(const KeyReading& reading, const ChangeHin
 
 void LockVerifier::probe(QByteArrayView key)
 {
-    if (m_tracker.nameForms().takeProbe(key) && m_tracker.familyByName(key) == FamilyId::None)
+    if (m_triage.takeProbe(key) && m_tracker.familyByName(key) == FamilyId::None)
         readChanged(key, {});
 }
 
@@ -290,7 +304,8 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
     learnBatching(change);
     m_tracker.noteAnnouncement(change.key, change.verb, hasLockName);
     m_lossCheck.release(change.key);
-    m_nonLocks.remove(change.key);
+    // The write to a structure may not have been worth reading, and has then left the read to its TTL.
+    m_wasNonLock = m_nonLocks.take(change.key) || (m_wasNonLock && previous == KeyVerb::ElementSet);
     if (change.verb == KeyVerb::Touched)
         handleTouch(change, heardAll);
     else
@@ -305,6 +320,7 @@ void LockVerifier::handleNotification(const KeyEvent& event, KeyVerb previous)
     hints.byEvent = true;
     if (isFinal(event.verb)) {
         hints.finalVerb = event.verb;
+        m_dropped.remove(event.key);
         if (m_tracker.removeByEvent(event.key, event.verb) == LockTracker::Removal::Doubtful) {
             m_queue.request(event.key, VerifyQueue::Priority::Normal, hints);
         } else {
@@ -344,14 +360,17 @@ void LockVerifier::handleTouch(const KeyEvent& event, bool heardAll)
 void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
 {
     const bool isKnown = m_tracker.knows(key);
-    const bool isLikely = isKnown || isLockName(key) || m_tracker.nameForms().familyOf(key) != FamilyId::None;
-    const std::optional<VerifyQueue::Priority> priority
-        = isKnown ? VerifyQueue::Priority::Normal : m_triage.admit(key, hints.writtenType, isLikely);
+    const bool isLikely = isKnown || isLockName(key) || m_triage.familyOf(key) != FamilyId::None;
+    const std::optional<VerifyQueue::Priority> priority = isKnown
+        ? VerifyQueue::Priority::Normal
+        : m_triage.admit(key, hints.writtenType, isLikely, { m_queue, m_budget, m_backlogLimit });
     const Milliseconds delay = isLikely && m_queue.backlog() < fullReadBatch ? m_batching.delayOf(key) : 0ms;
     if (priority)
         m_queue.request(key, *priority, hints, false, delay);
     else if (isLikely)
         Q_EMIT overloaded();
+    else if (hints.byEvent)
+        m_dropped.add(key, m_wasNonLock ? DroppedChanges::Name::Known : DroppedChanges::Name::New);
 }
 
 bool LockVerifier::isWorthReading(const KeyEvent& event)
@@ -427,6 +446,7 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
 
 void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
+    m_dropped.remove(reading.sample.key);
     const bool learns = m_follow && m_nonLocks.isHeard();
     const bool isFirstRead = learns && !m_tracker.knows(reading.sample.key);
     const bool imprecise = m_tracker.apply(reading, hints);

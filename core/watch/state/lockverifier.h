@@ -6,6 +6,7 @@
 #include "watch/load/readbatching.h"
 #include "watch/pollwatch.h"
 #include "watch/state/changetriage.h"
+#include "watch/state/droppedchanges.h"
 #include "watch/state/imprecisedeadlines.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
@@ -28,8 +29,8 @@ public:
     [[nodiscard]] const LoadBudget& budget() const { return m_budget; }
     [[nodiscard]] VerifyQueue& queue() { return m_queue; }
     [[nodiscard]] const VerifyQueue& queue() const { return m_queue; }
-    [[nodiscard]] ChangeTriage& triage() { return m_triage; }
-    [[nodiscard]] const ChangeTriage& triage() const { return m_triage; }
+    [[nodiscard]] DroppedChanges& dropped() { return m_dropped; }
+    [[nodiscard]] const DroppedChanges& dropped() const { return m_dropped; }
     [[nodiscard]] LossCheck& lossCheck() { return m_lossCheck; }
     [[nodiscard]] PollWatch& polls() { return m_polls; }
     [[nodiscard]] KnownNonLocks& settled() { return m_nonLocks; }
@@ -106,7 +107,8 @@ private:
     const size_t m_backlogLimit;
     LoadBudget m_budget;
     VerifyQueue m_queue;
-    ChangeTriage m_triage;
+    ChangeTriage& m_triage; ///< the tracker's, so that what it has learned outlasts a failover
+    DroppedChanges m_dropped;
     KnownNonLocks m_nonLocks;
     WaiterWatch m_waiters;
     HolderWatch m_holders;
@@ -121,6 +123,7 @@ private:
     ReadBatching m_batching;
     VerbPairs m_verbPairs;
     bool m_isValkey = false;
+    bool m_wasNonLock = false; ///< the key of the latest event had been read as no lock
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     struct MovedKey {

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] virtual bool admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& hints)
         = 0;
     /// The queue's handler has processed the value of this key. May request further keys.
-    virtual void noteRead(QByteArrayView key) = 0;
+    virtual void noteRead(QByteArrayView key, const ChangeHints& hints) = 0;
 };
 
 } // namespace lockscope

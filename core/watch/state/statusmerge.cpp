@@ -127,6 +127,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.eventsTotal += part.eventsTotal;
     total.eventsMerged += part.eventsMerged;
     total.eventsDeferred += part.eventsDeferred;
+    total.hasDroppedChanges = total.hasDroppedChanges || part.hasDroppedChanges;
     total.verifyBacklog += part.verifyBacklog;
     total.pollingObstacle = std::max(total.pollingObstacle, part.pollingObstacle);
     total.pollInterval = std::max(total.pollInterval, part.pollInterval);

@@ -678,7 +678,7 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
         return;
     m_handler(reading, hints);
     if (m_screen && outcome == KeyReading::Outcome::Present)
-        m_screen->noteRead(reading.sample.key);
+        m_screen->noteRead(reading.sample.key, hints);
 }
 
 void VerifyQueue::servePass(Entry& entry)

@@ -32,7 +32,7 @@ public:
     enum class Priority : quint8 {
         Urgent, ///< a deadline has passed, or somebody asked for this key
         Normal, ///< a notification named it
-        Visible, ///< on screen; from here on within the budget
+        Visible, ///< on screen, or a new name whose change was dropped; from here on within the budget
         Changed, ///< a notification named it, and nothing speaks for a lock
         Flood, ///< the same, among many changes of similar names
         Unknown, ///< found by a pass

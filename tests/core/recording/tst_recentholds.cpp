@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/recordedcoverage.h"
 #include "reports/diagnosis/holdchart.h"
 #include "support/stagedholds.h"
 
@@ -13,6 +14,7 @@ class RecentHoldsTest final : public QObject {
 private Q_SLOTS:
     void theBufferIsBoundedAndSaysWhereItBegins();
     void theBufferContinuesARecording();
+    void droppedChangesStayABlindSpot();
     void holdersKeepTheirLanes();
     void aStuckOrIdleLockIsNotBusy();
     void eachForcedHoldGetsItsOwnAuditEntry();
@@ -60,6 +62,31 @@ void RecentHoldsTest::theBufferContinuesARecording()
     const LockHistory history = later.recent.history({}, &*recording, {});
     QCOMPARE(history.intervals.size(), 2U);
     QCOMPARE(history.gaps, (std::vector { RecordedGap { m_startMs + 1000, m_startMs + 5000 } }));
+}
+
+void RecentHoldsTest::droppedChangesStayABlindSpot()
+{
+    for (const bool isBusy : { false, true }) {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"a.lockrec"_s);
+        StagedHolds recorded(file, m_startMs);
+        StagedHolds buffered({}, m_startMs);
+        LockDelta delta;
+        delta.status.hasDroppedChanges = isBusy;
+        for (StagedHolds* staged : { &recorded, &buffered }) {
+            staged->add(delta, m_startMs + 100);
+            staged->add({ m_startMs + 500 });
+        }
+        recorded.finish(m_startMs + 1000);
+
+        Result<Recording> recording = Recording::open(file);
+        QVERIFY(recording);
+        for (const LockHistory& history : { historyOf(*recording, {}), buffered.recent.history({}, nullptr, {}) }) {
+            const Coverage limits = limitsOf(history);
+            QCOMPARE(limits.has(BlindSpot::Kind::DroppedChanges), isBusy);
+            QVERIFY(limits.isComplete());
+        }
+    }
 }
 
 void RecentHoldsTest::holdersKeepTheirLanes()

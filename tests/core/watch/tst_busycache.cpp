@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/waiterreader.h"
+#include "locks/status/coverage.h"
 #include "support/commandcalls.h"
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
@@ -7,6 +8,8 @@
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 #include "watch/state/lockverifier.h"
+
+#include <QElapsedTimer>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -100,6 +103,19 @@ void addModes()
     QTest::newRow("tracking") << ListenMode::Tracking;
 }
 
+constexpr int hiddenLocks = 20;
+
+/// Writes the cache keys `product:FIRST` to `product:LAST` at once. Tracking announces keys in alphabetical order, so
+/// the changes of the locks, `product:99999001` and so on, come last and are dropped.
+void writeCache(WatchFixture& fixture, int first, int last, int locks = 0)
+{
+    const QByteArray script = "for i = ARGV[1], ARGV[2] do redis.call('SET', 'product:' .. i, 'text', 'EX', 3600) end "
+                              "for i = 1, ARGV[3] do local key = 'product:' .. (99999000 + i) "
+                              "redis.call('HSET', key, ARGV[4], 1) redis.call('EXPIRE', key, 600) end";
+    fixture.run({ "EVAL", script, "0", QByteArray::number(first), QByteArray::number(last), QByteArray::number(locks),
+        holder });
+}
+
 } // namespace
 
 /// What a watch reads, in which order and with how many commands, while many keys change.
@@ -122,6 +138,10 @@ private Q_SLOTS:
     void channelsAreCountedTogether();
     void shardedChannelsOfSeveralSlotsAreCountedApart();
     void aFloodPostponesScansButNotTheirChecks();
+    void onlyUnreadChangesStayDropped_data() { addModes(); }
+    void onlyUnreadChangesStayDropped();
+    void heldLocksAmongCacheKeysAreFound();
+    void catchingUpTouchesNoUnchangedKey();
 };
 
 void BusyCacheTest::ordinaryLocksAreReadAheadOfTheFlood()
@@ -147,7 +167,7 @@ void BusyCacheTest::ordinaryLocksAreReadAheadOfTheFlood()
     }
     QTRY_VERIFY_WITH_TIMEOUT(rig.tracker.knows("settlement-eu") && rig.tracker.knows("billing-run"), patience);
     QCOMPARE_GT(rig.verifier.queue().waiting(Priority::Flood), 1000U);
-    QCOMPARE_GT(rig.verifier.triage().dropped(), 0U);
+    QCOMPARE_GT(rig.verifier.dropped().total(), 0U);
 }
 
 void BusyCacheTest::aLongQueueWaitsForAFullBatch()
@@ -381,6 +401,101 @@ void BusyCacheTest::aFloodPostponesScansButNotTheirChecks()
     const qint64 scansBeforePause = scans();
     clock.advance(2min);
     QTRY_VERIFY_WITH_TIMEOUT(scans() > scansBeforePause, patience);
+}
+
+void BusyCacheTest::onlyUnreadChangesStayDropped()
+{
+    using Name = DroppedChanges::Name;
+    QFETCH(const ListenMode, mode);
+    ReadRig rig(mode);
+    DroppedChanges& dropped = rig.verifier.dropped();
+    for (int key = 0; key < 10; ++key)
+        rig.writeString(numbered("product:", key), "some cached text");
+    QVERIFY(rig.drain() && !dropped.mayHideLocks());
+
+    rig.flood(5000);
+    for (const char* key : { "product:1", "product:1", "product:77" })
+        rig.writeString(key, "some cached text");
+    const DroppedChanges::Mark scan = dropped.beginScan();
+    QVERIFY(dropped.noteScanned("product:1") == Name::Known);
+    QVERIFY(dropped.noteScanned("product:77") == Name::New);
+    QVERIFY(!dropped.noteScanned("product:2"));
+    dropped.forgetBefore(scan);
+
+    rig.clock.advance(1min);
+    QVERIFY(dropped.mayHideLocks());
+    rig.verifier.verifyKeys({ "product:1", "product:77" });
+    QTRY_VERIFY_WITH_TIMEOUT(!dropped.mayHideLocks(), patience);
+}
+
+void BusyCacheTest::heldLocksAmongCacheKeysAreFound()
+{
+    constexpr int keys = 12'000;
+    WatchFixture fixture;
+    writeCache(fixture, 1, keys);
+    WatchOptions options;
+    options.listen = ListenChoice::Tracking;
+    fixture.watch(options);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    const auto status = [&fixture] { return fixture.engine().status(); };
+    QVERIFY(coverageOf(status()).blindSpots().isEmpty());
+
+    QTimer traffic;
+    connect(&traffic, &QTimer::timeout, this, [&fixture] { writeCache(fixture, 1, keys / 2); });
+    traffic.start(500);
+    QTRY_VERIFY_WITH_TIMEOUT(status().hasDroppedChanges, patience);
+
+    fixture.run({ "CONFIG", "RESETSTAT" });
+    QElapsedTimer elapsed;
+    elapsed.start();
+    writeCache(fixture, 1, keys, hiddenLocks);
+    // The regular scan is postponed for two minutes.
+    QTRY_COMPARE_WITH_TIMEOUT(status().locks, quint64(hiddenLocks), 30'000);
+    const int reads = commandCallsIn(fixture.run({ "INFO", "commandstats" }).text, "getrange");
+    QCOMPARE_LE(reads, int(usualVerifyRate * double(elapsed.elapsed() + 500) / 1000));
+
+    const Coverage coverage = coverageOf(status());
+    QVERIFY(coverage.has(BlindSpot::Kind::DroppedChanges) && coverage.isComplete());
+}
+
+void BusyCacheTest::catchingUpTouchesNoUnchangedKey()
+{
+    WatchFixture fixture;
+    fixture.run({ "CONFIG", "SET", "maxmemory", "1gb" });
+    fixture.run({ "CONFIG", "SET", "maxmemory-policy", "allkeys-lru" });
+    fixture.run({ "EVAL",
+        "redis.call('SET', 'product:0', 'text') local value = redis.call('DUMP', 'product:0') for i = 1, 21000 do "
+        "redis.call('RESTORE', 'product:' .. i, 3600000, value, 'IDLETIME', 10000) end",
+        "0" });
+    const auto touchedKeys = [&fixture] {
+        return fixture
+            .run({ "EVAL",
+                "local n = 0 for i = 1, 21000 do "
+                "if redis.call('OBJECT', 'IDLETIME', 'product:' .. i) < 10000 then n = n + 1 end end return "
+                "tostring(n)",
+                "0" })
+            .text;
+    };
+
+    WatchOptions options;
+    options.listen = ListenChoice::Tracking;
+    options.pace = Pace::Full;
+    options.backlogLimit = 500;
+    fixture.watch(options);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    const QByteArray touchedByFirstScan = touchedKeys();
+    QVERIFY(!touchedByFirstScan.isEmpty() && touchedByFirstScan.toInt() < 100);
+
+    const auto status = [&fixture] { return fixture.engine().status(); };
+    writeCache(fixture, 30'001, 31'000, hiddenLocks);
+    QTRY_COMPARE_WITH_TIMEOUT(status().locks, quint64(hiddenLocks), patience);
+    QVERIFY(status().eventsDeferred > 0);
+    QTRY_VERIFY_WITH_TIMEOUT(!status().hasDroppedChanges, patience);
+
+    // A scan reads the whole group of a lock that it has found itself.
+    const auto scans = status().completeness.pass;
+    QTRY_VERIFY_WITH_TIMEOUT(status().completeness.pass > scans && !status().completeness.passRunning, patience);
+    QCOMPARE(touchedKeys(), touchedByFirstScan);
 }
 
 QTEST_GUILESS_MAIN(BusyCacheTest)

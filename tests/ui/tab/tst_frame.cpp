@@ -316,6 +316,10 @@ void FrameTest::theStatusItemNamesEachGap_data()
 
     add("Live", [](WatchStatus& status) { status.listening = ListenMode::Tracking; });
     add("Live · similar keys sampled", [](WatchStatus& status) { status.sampledOut = 900; });
+    add("Live · some changes not read", [](WatchStatus& status) {
+        status.sampledOut = 900;
+        status.hasDroppedChanges = true;
+    });
     add("No keys scanned", [](WatchStatus& status) {
         status.link = LinkState::Connecting;
         status.completeness = {};

@@ -74,6 +74,7 @@ void CoverageTest::coverageAndHealthAgree()
     };
     const Case cases[] = {
         { [](WatchStatus& s) { s.sampledOut = 9; }, Kind::SampledKeys, Health::Live },
+        { [](WatchStatus& s) { s.hasDroppedChanges = true; }, Kind::DroppedChanges, Health::Live },
         { [](WatchStatus& s) { s.troubles += makeTrouble(Trouble::ReadOnlyReplica, {}, {}); }, Kind::Replica,
             Health::Live },
         { [](WatchStatus& s) { s.troubles += makeTrouble(Trouble::ReplicaCutOff, {}, {}); }, Kind::Replica,

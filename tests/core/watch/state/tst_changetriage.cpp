@@ -5,7 +5,6 @@
 #include "support/scriptedserver.h"
 #include "support/steppedclock.h"
 #include "support/testsupport.h"
-#include "watch/state/nameforms.h"
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -48,11 +47,14 @@ struct Triage {
     Connection connection { server.spec(), openGate(true) };
     LoadBudget budget { clock, {} };
     VerifyQueue queue { connection, clock, budget, [](const KeyReading&, const ChangeHints&) {} };
-    ChangeTriage triage { clock, queue, budget, backlogLimit };
+    ChangeTriage triage { clock };
+    const ChangeTriage::Room room { queue, budget, backlogLimit };
+    int dropped = 0;
 
     std::optional<Priority> change(const QByteArray& key, WrittenType written = WrittenType::Unknown)
     {
-        const std::optional<Priority> priority = triage.admit(key, written, false);
+        const std::optional<Priority> priority = triage.admit(key, written, false, room);
+        dropped += priority ? 0 : 1;
         if (priority)
             queue.request(key, *priority, { .byEvent = true });
         return priority;
@@ -118,7 +120,7 @@ void ChangeTriageTest::otherFormsGoAheadOfACache()
     QCOMPARE_LE(cache.queue.waiting(Priority::Flood), size_t(usualVerifyRate) + 1);
     QCOMPARE(cache.change(nameOf(form, 900'000), written), std::nullopt);
     QCOMPARE(cache.change("settlement-eu", written), Priority::Changed);
-    QVERIFY(cache.triage.dropped() > 0);
+    QVERIFY(cache.dropped > 0);
     QCOMPARE(cache.triage.takeLeftToScan(), LeftToScan::CacheTraffic);
 }
 
@@ -214,14 +216,15 @@ void ChangeTriageTest::distinctFormsTakeBoundedMemoryAndLeaveRoomForLocks()
     }
 
     QCOMPARE_LE(cache.queue.backlog(), 2 * (size_t(usualVerifyRate) + 1));
-    QCOMPARE(cache.triage.admit("lock:order:1", WrittenType::Unknown, true), Priority::Normal);
+    QCOMPARE(cache.triage.admit("lock:order:1", WrittenType::Unknown, true, cache.room), Priority::Normal);
     QCOMPARE(cache.triage.takeLeftToScan(), LeftToScan::PossibleLocks);
 }
 
 void ChangeTriageTest::distinctFormsDoNotDisplaceTheFormOfALock()
 {
     const auto family = FamilyId(7);
-    NameForms forms;
+    const SteppedClock clock;
+    ChangeTriage forms(clock);
     QCOMPARE(forms.noteHashLock("seat:1", family), 0U);
 
     for (int write = 0; write < 100'000; ++write)
