@@ -43,6 +43,11 @@ bool reportsLockGroups(const AlertRule& rule)
         && (rule.condition == AlertCondition::LeaseExpired || rule.condition == AlertCondition::TraceFinding);
 }
 
+std::pair<qint32, QByteArray> lockGroupOfFinding(const AlertSubject& subject, const AlertFinding& finding)
+{
+    return { subject.database, finding.pool.isEmpty() ? groupPatternOf(subject.key) : finding.pool };
+}
+
 } // namespace
 
 AlertCause AlertGrouper::causeOf(
@@ -96,7 +101,7 @@ AlertGroup* AlertGrouper::alertOfSameFault(const AlertSubject& subject, const Al
             return other.group;
     }
 
-    const std::pair lockGroup(subject.database, groupPatternOf(subject.key));
+    const auto lockGroup = lockGroupOfFinding(subject, finding);
     return findWhere(m_groups, [&lockGroup](const AlertGroup& group) {
         return !group.members.empty() && group.lockGroups.contains(lockGroup);
     });
@@ -118,7 +123,7 @@ void AlertGrouper::enter(AlertGroup& group, AlertSubject& subject, AlertFinding&
     finding.group = &group;
     group.members.insert(&subject);
     if (reportsLockGroups(m_rules[finding.rule]))
-        group.lockGroups.insert({ subject.database, groupPatternOf(subject.key) });
+        group.lockGroups.insert(lockGroupOfFinding(subject, finding));
     group.isChanged = true;
     if (finding.isReady)
         countReady(finding, moment);

@@ -574,6 +574,7 @@ void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& mo
         finding.evidence = incident.evidence;
         finding.lock = lock;
         finding.endedHoldMs = incident.endedHoldMs;
+        finding.pool = incident.pool;
         if (AlertFinding* found = subject.find(i))
             m_grouper.repeat(subject, *found, std::move(finding), moment);
         else

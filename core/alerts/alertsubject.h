@@ -30,6 +30,7 @@ struct AlertFinding {
     /// The lock is visible, but the evidence for the condition cannot be observed.
     std::optional<SteadyTime> unobservedSince {};
     bool awaitsSuccessor = false; ///< the lock of a leader has expired, and nobody has acquired it since
+    QByteArray pool {}; ///< the pattern of the similar names whose expiries are one problem; else empty
 
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };

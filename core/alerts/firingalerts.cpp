@@ -56,7 +56,7 @@ QList<FiringAlert> firingAlertsOf(const AlertSubjects& subjects, const QList<Ale
                 continue;
             alerts.append({ rule.name, incidentLabelOf(rule.condition, finding.lock), problemSeverityOf(rule.severity),
                 finding.lock, finding.sinceMs,
-                finding.isOver() || finding.endedHoldMs || !isToldByRecord(rule.condition) });
+                finding.isOver() || finding.endedHoldMs || !isToldByRecord(rule.condition), finding.pool });
         }
         if (alerts.size() >= mostFiringAlerts)
             break;

@@ -15,6 +15,7 @@ struct LockIncident {
     qint64 occurrences = 1;
     std::optional<qint64> endedHoldMs {}; ///< as in AlertFinding
     AlertMoment seen {}; ///< when it was observed, which may be before the problem log reports it
+    QByteArray pool {}; ///< as in AlertFinding
 };
 
 /// The duration of the hold that this event ends, or -1 unless both its start and its end were observed. `locks`: the

@@ -4,6 +4,7 @@
 #include "alerts/alerttext.h"
 #include "alerts/criticalproblems.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/pooledkeys.h"
 #include "assessment/problemtext.h"
 #include "base/errortext.h"
 #include "families/lockrole.h"
@@ -134,15 +135,29 @@ void ProblemSelection::selectLosses(const ProblemReport& report, std::vector<Loc
 
 void ProblemSelection::selectExpiries(const Problem& streak, std::vector<LockIncident>& selected)
 {
-    const auto group = m_expiries.find({ streak.database, groupPatternOf(streak.keys.value(0)) });
-    if (group == m_expiries.end())
+    const QByteArray pool = poolOfExpiries(streak.keys);
+    if (pool.isEmpty()) {
+        const auto group = m_expiries.find({ streak.database, groupPatternOf(streak.keys.value(0)) });
+        if (group != m_expiries.end())
+            selectHolds(*group, streak, pool, selected);
         return;
+    }
 
+    for (auto group = m_expiries.begin(); group != m_expiries.end(); ++group) {
+        if (group.key().first == streak.database && !group->empty()
+            && isInPool(group->front().incident.lock->key, pool))
+            selectHolds(*group, streak, pool, selected);
+    }
+}
+
+void ProblemSelection::selectHolds(
+    std::deque<EndedHold>& holds, const Problem& streak, const QByteArray& pool, std::vector<LockIncident>& selected)
+{
     const PeriodValues& values = streak.values;
     const qint64 oldestMs = values.lastSeenMs - expiryStreakWindow(values.streak.ttl).count();
     QString evidence;
-    for (; !group->empty() && group->front().atMs <= values.lastSeenMs; group->pop_front(), --m_expiryCount) {
-        if (group->front().atMs < oldestMs)
+    for (; !holds.empty() && holds.front().atMs <= values.lastSeenMs; holds.pop_front(), --m_expiryCount) {
+        if (holds.front().atMs < oldestMs)
             continue;
         if (evidence.isEmpty()) {
             evidence = expiryStreakText(values.streak, values.family) + u' '
@@ -151,8 +166,9 @@ void ProblemSelection::selectExpiries(const Problem& streak, std::vector<LockInc
                     "rate limiter that is meant to expire, exclude it with a filter in this rule.");
         }
 
-        LockIncident& incident = selected.emplace_back(std::move(group->front().incident));
+        LockIncident& incident = selected.emplace_back(std::move(holds.front().incident));
         incident.evidence = evidence;
+        incident.pool = pool;
         incident.occurrences = values.streak.expiries;
         // Clients that take a lock from each other in turn have one problem, which must not become an alert for each.
         if (values.streak.evidence == ExpiryEvidence::Contended) {

@@ -26,6 +26,8 @@ private:
 
     void selectLosses(const ProblemReport& report, std::vector<LockIncident>& selected);
     void selectExpiries(const Problem& streak, std::vector<LockIncident>& selected);
+    void selectHolds(std::deque<EndedHold>& holds, const Problem& streak, const QByteArray& pool,
+        std::vector<LockIncident>& selected);
     void forgetUnselected(SteadyTime before);
 
     std::vector<LockIncident> m_losses;

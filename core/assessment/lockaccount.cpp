@@ -17,7 +17,6 @@ namespace {
 
 using Totals = LockAccount::Totals;
 
-constexpr qsizetype mostShortLeaseKeys = 20;
 constexpr qsizetype mostNotableAges = 3;
 constexpr qsizetype mostScanWrites = 100'000;
 
@@ -65,20 +64,6 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint
             totals.lastReleasedMs = event.atMs;
         }
     }
-}
-
-void noteShortLease(LockAccount::ShortLease& lease, const ExpiryStreak& streak, const LockEvent& event)
-{
-    if (streak.expiries < lease.streak.expiries || lease.keys.isEmpty())
-        lease = { .firstMs = event.atMs };
-    lease.streak = streak;
-    lease.lastMs = event.atMs;
-    if (lease.keys.contains(event.key))
-        return;
-    if (lease.keys.size() < mostShortLeaseKeys)
-        lease.keys.append(event.key);
-    else
-        lease.hasMoreKeys = true;
 }
 
 void noteLapse(LockAccount::Lapses& lapses, const LockEvent& event)
@@ -245,9 +230,8 @@ bool LockAccount::makeRoom()
     return true;
 }
 
-Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family, bool mayDisplace)
+Totals& LockAccount::add(LockPlace place, const QByteArray& key, FamilyId family, bool mayDisplace)
 {
-    LockPlace place = groupPlaceOf(database, key);
     if (m_groups.size() >= mostGroups && !m_groups.contains(place) && !(mayDisplace && makeRoom()))
         place = {};
     Totals& totals = m_groups[place];
@@ -284,12 +268,16 @@ void LockAccount::take(const LockEvent& event)
     const std::optional<HoldEnd> ending = holdEndOf(event);
     const bool begins = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
     if ((!ending && !begins) || rules::isIncrement(event)) {
-        if (begins)
+        if (begins) {
             std::ignore = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs));
+            const Totals* known = totalsOf(event.database, event.key);
+            m_pools.take(event, groupPlaceOf(event.database, event.key), !known || !known->hasOtherKeys);
+        }
         return;
     }
     m_latestMs = event.atMs;
-    Totals& totals = add(event.database, event.key, event.family);
+    const LockPlace group = groupPlaceOf(event.database, event.key);
+    Totals& totals = add(group, event.key, event.family);
     totals.changedMs = event.atMs;
     totals.openHolds = std::max<qint64>(totals.openHolds - (ending ? 1 : 0), 0) + (begins ? 1 : 0);
     totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
@@ -302,7 +290,8 @@ void LockAccount::take(const LockEvent& event)
     if (expiryKindOf(event) == ExpiryKind::Lapsed)
         noteLapse(totals.lapses, event);
     if (const auto streak = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs)))
-        noteShortLease(totals.shortLease, *streak, event);
+        totals.shortLease.add(*streak, event);
+    m_pools.take(event, group, !totals.hasOtherKeys || !m_groups.contains(group));
 }
 
 void LockAccount::dropOverwrittenHolds(const TraceReport& trace)
@@ -349,9 +338,9 @@ QList<GroupSummary> LockAccount::groups(
     LockAccount all;
     all.m_groups = m_groups;
     for (const TracedLock& lock : trace ? trace->locks : QList<TracedLock>())
-        std::ignore = all.add(lock.database, lock.key, FamilyId::None, false);
+        std::ignore = all.add(groupPlaceOf(lock.database, lock.key), lock.key, FamilyId::None, false);
     for (const SharedLock& lock : held)
-        ++all.add(lock->database, lock->key, lock->family).openHolds;
+        ++all.add(groupPlaceOf(lock->database, lock->key), lock->key, lock->family).openHolds;
     QHash<LockPlace, TracedGroup> traced;
     for (const TracedGroup& group : trace ? trace->groups : QList<TracedGroup>()) {
         const LockPlace place(group.database, group.pattern);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/expirypools.h"
 #include "assessment/expirytally.h"
 #include "assessment/holdlengths.h"
 #include "assessment/results/lead.h"
@@ -12,8 +13,6 @@
 #include <array>
 
 namespace lockscope {
-
-using LockPlace = std::pair<qint32, QByteArray>; ///< database and key, or database and pattern
 
 /// What happened in one lock group during an observation. A value; -1 means that something was not observed.
 struct GroupSummary {
@@ -62,14 +61,6 @@ class LockAccount {
 public:
     static constexpr qsizetype mostGroups = 1000;
 
-    /// Consecutive expiries under their holders, in one group.
-    struct ShortLease {
-        ExpiryStreak streak {};
-        QList<QByteArray> keys {}; ///< the first few that are affected
-        bool hasMoreKeys = false;
-        qint64 firstMs = 0; ///< wall clock
-        qint64 lastMs = 0;
-    };
     /// The lock of a declared leader that expired without a release. Times are by the wall clock.
     struct ExpiredLeader {
         qint64 expiredMs = 0;
@@ -122,6 +113,7 @@ public:
     /// The totals of the group of this key; null if it has had no event. Valid until the next call of take().
     [[nodiscard]] const Totals* totalsOf(qint32 database, const QByteArray& key) const;
     [[nodiscard]] const QHash<LockPlace, Totals>& totals() const { return m_groups; }
+    [[nodiscard]] const ExpiryPools& pools() const { return m_pools; }
 
     /// All groups, the most notable first. `held` are the current locks, and `trace` may be null.
     [[nodiscard]] QList<GroupSummary> groups(
@@ -132,7 +124,7 @@ public:
 private:
     [[nodiscard]] bool wasAcquiredDuringScan(const LockEvent& event);
     void noteLeader(const LockEvent& event);
-    [[nodiscard]] Totals& add(qint32 database, const QByteArray& key, FamilyId family, bool mayDisplace = true);
+    [[nodiscard]] Totals& add(LockPlace place, const QByteArray& key, FamilyId family, bool mayDisplace = true);
     [[nodiscard]] bool isDispensable(const LockPlace& place) const;
     [[nodiscard]] bool makeRoom();
 
@@ -142,6 +134,7 @@ private:
     qint64 m_latestMs = 0; // wall clock
     QMap<LockPlace, ExpiredLeader> m_expiredLeaders;
     ExpiryTally m_streaks;
+    ExpiryPools m_pools;
     QSet<quint32> m_writtenDuringScan; // slots of current holds; see wasAcquiredDuringScan()
     qint64 m_watchedSinceMs = 0; // wall clock: the first event, or the end of the latest gap
     bool m_hasMissedEvents = false;

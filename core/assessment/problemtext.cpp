@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/pooledkeys.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/rules/periodrules.h"
 #include "base/durationtext.h"
@@ -236,8 +237,10 @@ QString problemSubject(const Problem& problem)
             names += displayText(key, widestProblemKey);
         return names.join(QStringLiteral(", "));
     }
-    const QByteArray pattern = groupPatternOf(keys.first());
-    const QString subject = groupPatternOf(keys.last()) == pattern && groupPatternOf(keys[keys.size() / 2]) == pattern
+    const QByteArray pool = problem.kind == ProblemKind::LeaseTooShort ? poolOfExpiries(keys) : QByteArray();
+    const QByteArray pattern = pool.isEmpty() ? groupPatternOf(keys.first()) : pool;
+    const bool isOneGroup = groupPatternOf(keys.last()) == pattern && groupPatternOf(keys[keys.size() / 2]) == pattern;
+    const QString subject = isOneGroup || !pool.isEmpty()
         ? ProblemText::tr("%n locks like %1", nullptr, count).arg(displayText(pattern, widestProblemKey))
         : ProblemText::tr("%n locks, including %1", nullptr, count).arg(displayText(keys.first(), widestProblemKey));
     return problem.isKeyCountExact ? subject : ProblemText::tr("at least %1", "a number of locks").arg(subject);

@@ -106,7 +106,7 @@ QList<RememberedLead> memorableLeads(const ProblemReport& report)
     QList<RememberedLead> leads;
     for (const GroupSummary& group : report.groups) {
         if (group.result != GroupResult::Unverified || !isAboutPastEvents(group.lead.cause)
-            || group.lead.diagnosedMs > 0)
+            || group.lead.diagnosedMs > 0 || group.lead.isPooled)
             continue;
         RememberedLead found { group.database, group.keys, group.lead };
         found.lead.diagnosedMs = report.takenAtMs;

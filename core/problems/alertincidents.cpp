@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/alertincidents.h"
 
+#include "assessment/pooledkeys.h"
+#include "assessment/results/sameproblem.h"
 #include "audit/auditplace.h"
 #include "families/lockrole.h"
 #include "problems/incidentending.h"
@@ -27,7 +29,7 @@ std::tuple<qint32, QByteArray, Rule> subjectOfAlert(const FiringAlert& alert)
     const Rule label = isLabelOfEvent(alert.label) ? alert.label : Rule::NoHandover;
     if (!alert.lock)
         return { 0, {}, label };
-    return { alert.lock->database, groupPatternOf(alert.lock->key), label };
+    return { alert.lock->database, alert.pool.isEmpty() ? groupPatternOf(alert.lock->key) : alert.pool, label };
 }
 
 Rule labelOfAlertIncident(const RecordedIncident& incident)
@@ -68,6 +70,11 @@ bool isProblemAboutKey(const RecordedIncident& problem, const RecordedIncident& 
         return true;
     if (alerted.rule == ruleName(Rule::DroppedByServer))
         return problem.rule == alerted.rule;
+
+    if (problem.kind == ProblemKind::LeaseTooShort && alerted.kind == problem.kind) {
+        if (const QByteArray pool = poolOfExpiries(problem.keys); !pool.isEmpty())
+            return isInPool(key, pool);
+    }
 
     // An incident names only some of its keys, and each expiry may be that of another key.
     const bool mayOmitKey = problem.keyCount > problem.keys.size() || labelOfAlertIncident(alerted) != Rule::NoHandover;
@@ -116,7 +123,7 @@ QList<RecordedIncident> AlertIncidents::resume(QList<RecordedIncident> stored)
             continue;
 
         const Subject subject(
-            incident.database, groupPatternOf(incident.keys.value(0)), labelOfAlertIncident(incident));
+            incident.database, groupOfProblem(incident.kind, incident.keys), labelOfAlertIncident(incident));
         for (const IncidentHold& hold : std::as_const(incident.holds)) {
             if (hold.ending == HoldEnd::StillHeld)
                 m_held.insert({ incident.database, hold.key }, subject);

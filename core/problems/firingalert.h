@@ -15,6 +15,7 @@ struct FiringAlert {
     SharedLock lock {}; ///< as it was when the condition last held; null if the alert is about the server
     qint64 sinceMs = 0; ///< wall clock
     bool hasEnded = false; ///< the alert is about an event, or about a hold that has ended
+    QByteArray pool {}; ///< the pattern of the similar names whose expiries are one problem; else empty
 };
 
 } // namespace lockscope

@@ -67,7 +67,7 @@ ProblemIdentity identityOfIncident(const RecordedIncident& incident)
     ProblemIdentity identity { .kind = incident.kind,
         .database = incident.database,
         .keys = QSet<QByteArray>(incident.keys.begin(), incident.keys.end()),
-        .group = incident.keys.isEmpty() ? QByteArray() : groupPatternOf(incident.keys.constFirst()),
+        .group = groupOfProblem(incident.kind, incident.keys),
         .startedMs = incident.startedMs };
     for (const IncidentHold& hold : incident.holds) {
         identity.keys.insert(hold.key);

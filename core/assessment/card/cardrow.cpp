@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardwords.h"
 #include "assessment/card/holdvalues.h"
+#include "assessment/pooledkeys.h"
 #include "assessment/results/blockedclients.h"
 #include "base/durationtext.h"
 #include "base/text/plural.h"
@@ -91,7 +92,9 @@ QString periodCell(const Problem& problem, const ProblemReport* report)
     if (problem.hasEnded())
         return CardWords::tr("until %1").arg(wallSecondText(problem.endedAtMs));
 
-    const bool countsExpiries = report && problem.kind == ProblemKind::LeaseTooShort && !problem.keys.isEmpty();
+    // No group has the counts of a pool.
+    const bool countsExpiries = report && problem.kind == ProblemKind::LeaseTooShort && !problem.keys.isEmpty()
+        && poolOfExpiries(problem.keys).isEmpty();
     const QByteArray pattern = countsExpiries ? groupPatternOf(problem.keys.first()) : QByteArray();
     for (qsizetype i = 0; countsExpiries && i < report->groups.size(); ++i) {
         const GroupSummary& group = report->groups.at(i);

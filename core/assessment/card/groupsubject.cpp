@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/groupsubject.h"
 
+#include "assessment/pooledkeys.h"
 #include "base/text/bytetext.h"
 #include "families/lockrole.h"
 
@@ -13,6 +14,10 @@ QString recurringGroupText(ProblemKind kind, const QByteArrayList& keys)
     constexpr int widestPattern = 120;
     if ((kind != ProblemKind::LeaseTooShort && kind != ProblemKind::Misuse) || keys.size() < 2)
         return {};
+
+    if (const QByteArray pool = poolOfExpiries(keys);
+        kind == ProblemKind::LeaseTooShort && !pool.isEmpty() && pool != "*")
+        return displayText(pool, widestPattern);
 
     const QByteArray pattern = groupPatternOf(keys.first());
     const auto isOfGroup = [&pattern](const QByteArray& key) { return groupPatternOf(key) == pattern; };

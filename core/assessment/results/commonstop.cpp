@@ -79,7 +79,7 @@ void joinStoppedGroups(ProblemReport& report, const LockAccount& account)
     const QHash<LockPlace, qint64> acquisitions = lastAcquisitionsOf(report, account);
     std::vector<GroupStop> stops;
     for (GroupSummary& group : report.groups) {
-        if (group.result != GroupResult::Unverified || group.glob.isEmpty())
+        if (group.result != GroupResult::Unverified || group.glob.isEmpty() || group.lead.isPooled)
             continue;
         if (const auto stop = stopOfGroup(group, acquisitions.value({ group.database, group.glob }), report.takenAtMs))
             stops.push_back(*stop);

@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupdoubts.h"
+#include "assessment/results/pooledleads.h"
 #include "assessment/search/querymatcher.h"
 #include "assessment/thresholds.h"
 #include "base/lookup.h"
@@ -242,6 +243,7 @@ void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const s
         if (std::optional<GroupSummary> result = resultOfCase(group, report, errors))
             groups += std::move(*result);
     }
+    poolExpiryLeads(groups, report.problems);
     std::ranges::stable_sort(groups, {}, rankOfResult);
     report.groups = std::move(groups);
 }

@@ -12,7 +12,7 @@ namespace lockscope {
 
 /// In the order of a report.
 enum class GroupResult : quint8 {
-    Problem, ///< a warning or worse names one of the group's keys
+    Problem, ///< a warning or worse names one of the group's keys, or their pool
     Unverified, ///< there is a reason for doubt; the group is a lead
     Working, ///< its holds ended by release, or its holder renews
     Expected, ///< its holds are young, or its role explains them
@@ -74,13 +74,14 @@ struct Lead {
     bool lacksPermits = false; ///< WaitedWhileFree: each of the keys is a semaphore without permits, and so is not free
     bool isAgeProven = true; ///< open holds: false if `durationMs` may be too high
     HoldFault holdFault = HoldFault::None; ///< Expiries: of the traced hold that is shown
+    bool isPooled = false; ///< Expiries: the lead of a similar name counts these too
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not
     qint64 stoppedGroups = 0; ///< their number, in the one lead that stands for all of them; else 0
     QString otherStopped {}; ///< the names of a few of the others, ready for display
 
     /// Whether the lead of another group stands for this one.
-    [[nodiscard]] bool isRepresentedByAnother() const { return commonStopMs != 0 && stoppedGroups == 0; }
+    [[nodiscard]] bool isRepresentedByAnother() const { return isPooled || (commonStopMs != 0 && stoppedGroups == 0); }
 };
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "assessment/advice/faultyholds.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/pooledkeys.h"
 #include "assessment/problemtext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
@@ -343,7 +344,8 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());
     // The pattern is a key if the watch saw only that one, but job records and memory can add other keys to the lead.
     const QByteArray& group = lead.keys.size() > 1 && !lead.glob.isEmpty() ? lead.glob : lead.pattern;
-    text.subject = displayText(isOneKey ? lead.keys.first() : group);
+    const QByteArray pool = cause == Expiries ? sharedPoolOf(lead.keys) : QByteArray();
+    text.subject = displayText(!pool.isEmpty() ? pool : isOneKey ? lead.keys.first() : group);
     if (lead.database != 0)
         text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
     text.command = leadCommand(lead, target);

@@ -1,24 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/leasehistory.h"
 
+#include "assessment/pooledkeys.h"
 #include "assessment/thresholds.h"
+#include "base/lookup.h"
 #include "locks/expirykind.h"
 
 namespace lockscope {
 
 namespace {
 
-LockPlace leasePlaceOf(const Problem& problem) { return { problem.database, groupPatternOf(problem.keys.value(0)) }; }
+LockPlace leasePlaceOf(const Problem& problem) { return { problem.database, groupOrPoolOf(problem.keys) }; }
 
 } // namespace
+
+std::optional<LeaseHistory::Releases> LeaseHistory::releasesOf(const LockAccount& account, const LockPlace& place)
+{
+    if (const ExpiryPools::Pool* pool = findValue(account.pools().all(), place); pool && pool->isFormed())
+        return Releases { pool->releases, pool->longestReleasedMs };
+    if (const LockAccount::Totals* totals = findValue(account.totals(), place))
+        return Releases { totals->releases, totals->longestReleasedMs };
+    return {};
+}
 
 void LeaseHistory::take(const LockEvent& event, const LockAccount& account)
 {
     if (expiryKindOf(event) != ExpiryKind::Lapsed)
         return;
-    const LockPlace place(event.database, groupPatternOf(event.key));
-    const auto totals = account.totals().constFind(place);
-    if (totals == account.totals().cend())
+
+    const LockPlace group(event.database, groupPatternOf(event.key));
+    noteExpiry(event, account, group);
+    if (const std::optional<LockPlace> pool = account.pools().poolOf(event.database, event.key); pool && *pool != group)
+        noteExpiry(event, account, *pool);
+}
+
+void LeaseHistory::noteExpiry(const LockEvent& event, const LockAccount& account, const LockPlace& place)
+{
+    const std::optional<Releases> releases = releasesOf(account, place);
+    if (!releases)
         return;
 
     Group& group = m_groups[place];
@@ -26,15 +45,15 @@ void LeaseHistory::take(const LockEvent& event, const LockAccount& account)
     const bool continues = group.isWatched
         && Milliseconds(event.atMs - expiries.lastMs) <= expiryStreakWindow(Milliseconds(expiries.leaseMs));
     if (continues)
-        expiries.mostReleasesBetween = std::max(expiries.mostReleasesBetween, totals->releases - group.releases);
+        expiries.mostReleasesBetween = std::max(expiries.mostReleasesBetween, releases->count - group.releases);
     else
         group = { .isWatched = true };
 
     ++expiries.count;
     expiries.lastMs = event.atMs;
     expiries.leaseMs = event.hold.isStartKnown ? qint64(event.hold.lease.count()) : expiries.leaseMs;
-    group.releases = totals->releases;
-    group.longestReleasedMs = totals->longestReleasedMs;
+    group.releases = releases->count;
+    group.longestReleasedMs = releases->longestMs;
 }
 
 void LeaseHistory::remember(const std::vector<Problem>& problems)
@@ -52,14 +71,14 @@ void LeaseHistory::remember(const std::vector<Problem>& problems)
 }
 
 /// Some holds of a group may always have been released in time, so the releases must clearly outnumber those.
-bool LeaseHistory::isFixed(const Group& group, const LockAccount::Totals& totals, qint64 nowMs)
+bool LeaseHistory::isFixed(const Group& group, const Releases& releases, qint64 nowMs)
 {
     const ExpiryRecord& expiries = group.expiries;
     const bool hasManyReleases
-        = totals.releases - group.releases >= threshold::conclusiveReleases * (expiries.mostReleasesBetween + 1);
+        = releases.count - group.releases >= threshold::conclusiveReleases * (expiries.mostReleasesBetween + 1);
     // One or two expiries do not tell how often holds expire, so only a longer lease shows a change.
-    const bool isLeaseLonger = expiries.leaseMs > 0 && group.longestReleasedMs <= expiries.leaseMs
-        && totals.longestReleasedMs > expiries.leaseMs;
+    const bool isLeaseLonger
+        = expiries.leaseMs > 0 && group.longestReleasedMs <= expiries.leaseMs && releases.longestMs > expiries.leaseMs;
     return hasManyReleases && (expiries.count >= threshold::conclusiveExpiries || isLeaseLonger)
         && Milliseconds(nowMs - expiries.lastMs) >= threshold::slowestRetry;
 }
@@ -80,8 +99,8 @@ void LeaseHistory::judge(std::vector<Problem>& problems, const LockAccount& acco
         if (problem.finding && problem.verdict.findingAge <= threshold::currentEvidence)
             continue;
         const bool wasFixed = group->wasFixed && (problem.remembered || !problem.locks.empty());
-        const auto totals = account.totals().constFind(place);
-        if (!wasFixed && (totals == account.totals().cend() || !isFixed(*group, *totals, nowMs)))
+        const std::optional<Releases> releases = releasesOf(account, place);
+        if (!wasFixed && (!releases || !isFixed(*group, *releases, nowMs)))
             continue;
         problem.resolve(Resolution::ReleasedInTime, group->expiries.lastMs);
         problem.startedAtMs = std::min(problem.startedAtMs, problem.endedAtMs);

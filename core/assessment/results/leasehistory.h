@@ -6,7 +6,7 @@
 namespace lockscope {
 
 /// Compares the releases of each lock group with its earlier expiries, to tell when a short lease has been fixed. Keeps
-/// at most LockAccount::mostGroups groups. No I/O and no clock; one thread.
+/// only groups and pools that the account has had. No I/O and no clock; one thread.
 class LeaseHistory {
 public:
     /// Every event, in order, after `account` has taken it.
@@ -26,7 +26,15 @@ private:
         bool wasFixed = false; ///< according to memory
     };
 
-    [[nodiscard]] static bool isFixed(const Group& group, const LockAccount::Totals& totals, qint64 nowMs);
+    struct Releases {
+        qint64 count = 0;
+        qint64 longestMs = 0;
+    };
+
+    /// Of the pool, or else of the group; empty if the account has neither.
+    [[nodiscard]] static std::optional<Releases> releasesOf(const LockAccount& account, const LockPlace& place);
+    [[nodiscard]] static bool isFixed(const Group& group, const Releases& releases, qint64 nowMs);
+    void noteExpiry(const LockEvent& event, const LockAccount& account, const LockPlace& place);
 
     QHash<LockPlace, Group> m_groups;
 };

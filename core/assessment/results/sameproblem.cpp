@@ -1,17 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/sameproblem.h"
 
+#include "assessment/pooledkeys.h"
 #include "assessment/thresholds.h"
 #include "families/lockrole.h"
 
 namespace lockscope {
+
+QByteArray groupOfProblem(ProblemKind kind, const QByteArrayList& keys)
+{
+    if (keys.isEmpty())
+        return {};
+    return kind == ProblemKind::LeaseTooShort ? groupOrPoolOf(keys) : groupPatternOf(keys.first());
+}
 
 ProblemIdentity identityOfProblem(const Problem& problem)
 {
     return { .kind = problem.kind,
         .database = problem.database,
         .keys = QSet<QByteArray>(problem.keys.begin(), problem.keys.end()),
-        .group = problem.keys.isEmpty() ? QByteArray() : groupPatternOf(problem.keys.constFirst()),
+        .group = groupOfProblem(problem.kind, problem.keys),
         .startedMs = problem.startedAtMs,
         .untilMs = problem.isCurrent() ? ProblemIdentity::lasting : problem.endedAtMs };
 }

@@ -21,11 +21,13 @@ struct ProblemIdentity {
     ProblemKind kind = ProblemKind::Blocking;
     qint32 database = 0;
     QSet<QByteArray> keys {}; ///< empty for a problem of the server
-    QByteArray group {}; ///< groupPatternOf() the first key
+    QByteArray group {}; ///< groupOfProblem()
     QSet<QByteArray> holds {}; ///< each a fingerprint and its key; empty if they are not known
     qint64 startedMs = 0; ///< 0: unknown
     qint64 untilMs = lasting;
 };
+/// The pool of a short lease, or else the group of the first key. Empty without keys.
+[[nodiscard]] QByteArray groupOfProblem(ProblemKind kind, const QByteArrayList& keys);
 [[nodiscard]] ProblemIdentity identityOfProblem(const Problem& problem);
 
 /// Whether problems of this kind last as long as particular holds. One hold can go through all of these kinds.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/pooledkeys.h"
 #include "assessment/rules/periodrules.h"
 
 #include "assessment/thresholds.h"
@@ -9,7 +10,7 @@ namespace {
 
 /// Whether the trace has seen how the holders of this group behave when their locks expire. A finished trace says
 /// nothing about expiries that began later.
-bool hasTraceJudgedGroup(const TraceReport* trace, const LockPlace& place, const LockAccount::ShortLease& lease)
+bool hasTraceJudgedGroup(const TraceReport* trace, const LockPlace& place, const ShortLease& lease)
 {
     if (!trace || trace->stop == TraceStop::MonitorRefused)
         return false;
@@ -21,13 +22,13 @@ bool hasTraceJudgedGroup(const TraceReport* trace, const LockPlace& place, const
     });
 }
 
-bool isRecentStreak(const LockPlace& group, const LockAccount::ShortLease& lease, qint64 nowMs)
+bool isRecentStreak(const LockPlace& group, const ShortLease& lease, qint64 nowMs)
 {
     return lease.streak.expiries > 0 && !group.second.isEmpty()
         && Milliseconds(nowMs - lease.lastMs) <= expiryStreakWindow(lease.streak.ttl);
 }
 
-bool isStreakExcusedByTrace(const LockPlace& group, const LockAccount::ShortLease& lease, const TraceReport* trace)
+bool isStreakExcusedByTrace(const LockPlace& group, const ShortLease& lease, const TraceReport* trace)
 {
     if (!hasTraceJudgedGroup(trace, group, lease))
         return false;
@@ -43,14 +44,52 @@ bool isStreakExcusedByTrace(const LockPlace& group, const LockAccount::ShortLeas
     return lease.streak.evidence == ExpiryEvidence::Contended && std::ranges::all_of(lease.keys, isThrottle);
 }
 
-Problem problemOfStreak(const LockPlace& group, const LockAccount::Totals& totals)
+/// A recent streak of a group or a pool.
+struct PlacedStreak {
+    LockPlace place;
+    ShortLease lease;
+    FamilyId family = FamilyId::None;
+    qint64 releases = 0;
+    bool isPool = false;
+};
+
+/// The streaks of groups come first. A pool replaces those of its groups, unless one of them is longer.
+std::vector<PlacedStreak> recentStreaks(const LockAccount& account, qint64 nowMs)
 {
-    const LockAccount::ShortLease& lease = totals.shortLease;
+    const ExpiryPools& pools = account.pools();
+    std::vector<PlacedStreak> pooled;
+    for (auto pool = pools.all().begin(); pool != pools.all().end(); ++pool) {
+        if (!pool->isFormed() || !isRecentStreak(pool.key(), pool->lease, nowMs)
+            || pools.poolOf(pool.key().first, pool->expired.constLast().first) != pool.key())
+            continue;
+        pooled.push_back({ pool.key(), pool->lease, pool->family, pool->releases, true });
+        pooled.back().lease.keys = pool->keys();
+        pooled.back().lease.hasMoreKeys = true;
+    }
+
+    std::vector<PlacedStreak> streaks;
+    for (auto group = account.totals().begin(); group != account.totals().end(); ++group) {
+        const auto replacesGroup = [&group](const PlacedStreak& pool) {
+            const bool isMember = pool.place == group.key()
+                || (!group->hasOtherKeys && pool.place.first == group.key().first
+                    && isInPool(group->firstKey, pool.place.second));
+            return isMember && pool.lease.streak.expiries >= group->shortLease.streak.expiries;
+        };
+        if (isRecentStreak(group.key(), group->shortLease, nowMs) && std::ranges::none_of(pooled, replacesGroup))
+            streaks.push_back({ group.key(), group->shortLease, group->family, group->releases });
+    }
+    streaks.insert(streaks.end(), pooled.begin(), pooled.end());
+    return streaks;
+}
+
+Problem problemOfStreak(const PlacedStreak& streak)
+{
+    const ShortLease& lease = streak.lease;
     Problem problem = Problem::of(Rule::RepeatedExpiry, TraceSeverity::Warning, TraceCertainty::Probable);
-    problem.database = group.first;
+    problem.database = streak.place.first;
     problem.keys = lease.keys;
     problem.isKeyCountExact = !lease.hasMoreKeys;
-    problem.values = { .streak = lease.streak, .family = totals.family };
+    problem.values = { .streak = lease.streak, .family = streak.family };
     problem.startedAtMs = lease.firstMs;
     return problem;
 }
@@ -79,17 +118,16 @@ const TracedGroup* groupWithoutReturningHolders(const TraceReport& trace, const 
 }
 
 /// A watch cannot tell a missing release from a late one, but a trace can.
-Problem explainedStreak(
-    const LockPlace& group, const LockAccount::Totals& totals, const TraceReport* trace, qint64 nowMs)
+Problem explainedStreak(const PlacedStreak& streak, const TraceReport* trace, qint64 nowMs)
 {
-    Problem problem = problemOfStreak(group, totals);
+    Problem problem = problemOfStreak(streak);
     if (!trace)
         return problem;
 
     // The application may have been fixed since the trace.
     const bool isOutdated
-        = totals.releases > 0 && Milliseconds(nowMs - trace->startedMs - trace->durationMs) > threshold::slowestRetry;
-    if (const TracedGroup* traced = isOutdated ? nullptr : groupWithoutReturningHolders(*trace, group)) {
+        = streak.releases > 0 && Milliseconds(nowMs - trace->startedMs - trace->durationMs) > threshold::slowestRetry;
+    if (const TracedGroup* traced = isOutdated ? nullptr : groupWithoutReturningHolders(*trace, streak.place)) {
         problem.rule = Rule::NeverReleased;
         problem.kind = problemKindOf(problem.rule);
         problem.values.count = traced->expiries;
@@ -100,15 +138,14 @@ Problem explainedStreak(
 
 } // namespace
 
-/// Holds of one group keep expiring, and something shows that their holders were not finished.
+/// Holds of one group or pool keep expiring, and something shows that their holders were not finished.
 std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceReport* trace, qint64 nowMs)
 {
     std::vector<Problem> problems;
-    for (auto group = account.totals().begin(); group != account.totals().end(); ++group) {
-        const LockAccount::ShortLease& lease = group->shortLease;
-        if (lease.streak.expiries >= threshold::conclusiveExpiries && isRecentStreak(group.key(), lease, nowMs)
-            && !isStreakExcusedByTrace(group.key(), lease, trace))
-            problems.push_back(explainedStreak(group.key(), *group, trace, nowMs));
+    for (const PlacedStreak& streak : recentStreaks(account, nowMs)) {
+        if (streak.lease.streak.expiries >= threshold::conclusiveExpiries
+            && !isStreakExcusedByTrace(streak.place, streak.lease, trace))
+            problems.push_back(explainedStreak(streak, trace, nowMs));
     }
     return problems;
 }
@@ -117,16 +154,14 @@ std::vector<Problem> expiryStreaks(
     const LockAccount& account, const TraceReport* trace, const std::vector<Problem>& known, qint64 nowMs)
 {
     std::vector<Problem> streaks;
-    for (auto group = account.totals().begin(); group != account.totals().end(); ++group) {
-        const LockAccount::ShortLease& lease = group->shortLease;
-        const auto isWarningOfGroup = [&group](const Problem& problem) {
-            return problem.severity != TraceSeverity::Info
-                && LockPlace(problem.database, groupPatternOf(problem.keys.value(0))) == group.key();
+    for (const PlacedStreak& streak : recentStreaks(account, nowMs)) {
+        const auto isWarningOfGroup = [&streak](const Problem& problem) {
+            const QByteArray key = problem.keys.value(0);
+            return problem.severity != TraceSeverity::Info && problem.database == streak.place.first
+                && (streak.isPool ? isInPool(key, streak.place.second) : groupPatternOf(key) == streak.place.second);
         };
-        if (!isRecentStreak(group.key(), lease, nowMs)
-            || (isStreakExcusedByTrace(group.key(), lease, trace) && std::ranges::none_of(known, isWarningOfGroup)))
-            continue;
-        streaks.emplace_back(problemOfStreak(group.key(), *group)).values.lastSeenMs = lease.lastMs;
+        if (!isStreakExcusedByTrace(streak.place, streak.lease, trace) || std::ranges::any_of(known, isWarningOfGroup))
+            streaks.emplace_back(problemOfStreak(streak)).values.lastSeenMs = streak.lease.lastMs;
     }
     return streaks;
 }

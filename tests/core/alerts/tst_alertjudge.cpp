@@ -73,6 +73,7 @@ public:
     void setError(const Error& error) { m_delta.status.error = error; }
     void setPollingObstacle(PollingObstacle obstacle) { m_delta.status.pollingObstacle = obstacle; }
     void setUnreadable(quint64 keys) { m_delta.status.unreadable = keys; }
+    void setDroppedChanges() { m_delta.status.hasDroppedChanges = true; }
     void nameServer(const QString& name) { m_delta.status.nodes[0].name = name; }
 
     LockRecord lock(const QByteArray& key, const QByteArray& token = "worker-7:4711")
@@ -335,6 +336,9 @@ private Q_SLOTS:
     void usualLockWithoutTtlIsOnlyRemarked();
     void repeatedExpiries_data();
     void repeatedExpiries();
+    void similarNamesArePooled_data();
+    void similarNamesArePooled();
+    void droppedChangesLeaveAlertsAlone();
     void everyHoldExpires_data();
     void everyHoldExpires();
     void stateOfTheFirstVersionIsNotSentAgain();
@@ -1603,6 +1607,62 @@ void TestAlertJudge::repeatedExpiries()
     QCOMPARE(told.size(), fires ? 1 : 0);
     QCOMPARE(told.value(0).rule, fires ? QStringLiteral("lease-expired") : QString());
     QVERIFY(told.value(0).mend.isEmpty());
+}
+
+void TestAlertJudge::similarNamesArePooled_data()
+{
+    QTest::addColumn<QByteArray>("form"); // # stands for a name
+    QTest::addColumn<int>("names");
+    QTest::addColumn<bool>("fires");
+    QTest::newRow("users") << QByteArray("lock:user:#") << 40 << true;
+    QTest::newRow("just enough users") << QByteArray("lock:user:#") << 16 << true;
+    QTest::newRow("a name in the middle") << QByteArray("tenant:7:#:lock") << 40 << true;
+    QTest::newRow("mail addresses") << QByteArray("lock:user:#@#.org") << 40 << true;
+    QTest::newRow("too few jobs") << QByteArray("lock:job:#") << 15 << false;
+    QTest::newRow("names that are not similar") << QByteArray("lock:#:#") << 40 << false;
+}
+
+void TestAlertJudge::similarNamesArePooled()
+{
+    QFETCH(const QByteArray, form);
+    QFETCH(const int, names);
+    QFETCH(const bool, fires);
+    const auto keyOf = [&form](const char* stem, int number) {
+        return QByteArray(form).replace(
+            '#', QByteArray(QByteArray(stem) + char('k' + number / 10) + char('k' + number % 10)));
+    };
+
+    ToldWatch watch;
+    QSet<QString> alerts;
+    for (int round = 0; round < 40; ++round) {
+        const LockRecord lock = watch.lock(keyOf("lis", round % names), "web-" + QByteArray::number(round) + ":77");
+        watch.tell(LockEventKind::Acquired, lock);
+        watch.change(lock);
+        QList<Notice> told = watch.wait(30s);
+        watch.tell(LockEventKind::Expired, lock, false);
+        watch.remove(lock);
+        watch.tell(LockEventKind::Released, watch.lock(keyOf("nor", round)));
+        told += watch.wait(5s);
+
+        for (const Notice& notice : std::as_const(told)) {
+            QCOMPARE(notice.rule, QStringLiteral("lease-expired"));
+            QCOMPARE_GE(round, 15);
+            alerts += notice.id;
+        }
+    }
+    QCOMPARE(alerts.size(), fires ? 1 : 0);
+}
+
+void TestAlertJudge::droppedChangesLeaveAlertsAlone()
+{
+    ToldWatch watch;
+    watch.setDroppedChanges();
+    QVERIFY(watch.wait(10min).isEmpty());
+    const Coverage coverage = watch.judge().remarks(watch.moment()).coverage;
+    QVERIFY(coverage.has(BlindSpot::Kind::DroppedChanges) && coverage.isComplete());
+
+    watch.change(watch.orphan("orders:1"));
+    QCOMPARE(watch.wait(10s).value(0).rule, QStringLiteral("holder-gone"));
 }
 
 /// Earlier releases did not save which locks were announced.

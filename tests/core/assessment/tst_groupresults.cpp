@@ -84,6 +84,7 @@ private Q_SLOTS:
     void aRegularJobThatStopsIsALead();
     void aGapInMemoryDoesNotMakeAJobOverdue();
     void rememberedExpiriesAreALead();
+    void expiriesOfSimilarNamesAreOneEntry();
     void memoryKnowsTheUsualHold();
     void aMissingJobIsNeverExcused();
     void theTraceKnowsAnOldFieldOfABusyHash();
@@ -141,6 +142,50 @@ void GroupResultsTest::rememberedExpiriesAreALead()
     job.pattern = "cooldown:mail:*";
     job.keys = job.expiredKeys = { "cooldown:mail:4" };
     QCOMPARE(resultWords(resultsOf(locks, {}, { job })), u"expected");
+}
+
+void GroupResultsTest::expiriesOfSimilarNamesAreOneEntry()
+{
+    AssessedLocks locks;
+    int users = 0;
+    const auto endHolds = [&](int count, LockEventKind ending) {
+        QByteArrayList keys;
+        for (; keys.size() < count; ++users)
+            keys += QByteArray("lock:user:lis") + char('k' + users / 10) + char('k' + users % 10);
+        for (const QByteArray& key : std::as_const(keys))
+            locks.acquire(key, resultToken, 10'000);
+        locks.publish();
+        locks.clock.advance(ending == LockEventKind::Expired ? 10s : 1s);
+        for (const QByteArray& key : std::as_const(keys))
+            locks.end(key, ending);
+        locks.publish();
+    };
+
+    endHolds(15, LockEventKind::Expired);
+    QCOMPARE(leadsOf(resultsOf(locks, {}), 100).size(), 15);
+
+    endHolds(1, LockEventKind::Expired);
+    endHolds(20, LockEventKind::Released);
+    ProblemReport report = resultsOf(locks, {});
+    const QList<GroupSummary> leads = leadsOf(report, 100);
+    QCOMPARE(leads.size(), 1);
+    QCOMPARE(leadText(leads.first(), report, {}).subject, u"lock:user:*");
+    QCOMPARE(leads.first().lead.count, 16);
+    QCOMPARE(leads.first().lead.total, 36);
+    QVERIFY(report.problems.empty());
+    QCOMPARE(report.groups.size(), 36);
+
+    for (int round = 0; round < 3; ++round)
+        endHolds(10, LockEventKind::Expired);
+    report = resultsOf(locks, {});
+    QCOMPARE(report.problems.size(), 1U);
+    QVERIFY(problemSubject(report.problems.front()).endsWith(u"like lock:user:*"));
+    QVERIFY(leadsOf(report, 100).isEmpty());
+
+    // The holders have begun to release their locks in time.
+    endHolds(30, LockEventKind::Released);
+    locks.clock.advance(2min);
+    QVERIFY(resultsOf(locks, {}).problems.front().hasEnded());
 }
 
 void GroupResultsTest::memoryKnowsTheUsualHold()
