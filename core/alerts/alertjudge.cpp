@@ -532,7 +532,7 @@ void AlertJudge::endFindingsOfReplacedServer(bool wasWatched, const AlertMoment&
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
     if (AlertSubject* subject
-        = !m_subjects.isEmpty() && holdEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr) {
+        = !m_subjects.isEmpty() && keyHoldEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr) {
         subject->endHold(endedHoldMs(event, m_locks, moment));
         awaitSuccessor(*subject, event, m_rules, moment.now);
         lookAt(moment.now);

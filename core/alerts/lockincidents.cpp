@@ -34,6 +34,9 @@ LockRecord recordOf(const LockEvent& event, const AlertMoment& moment)
 
 qint64 endedHoldMs(const LockEvent& event, const LockMirror& locks, const AlertMoment& moment)
 {
+    if (event.isOfField)
+        return event.hold.isStartKnown && !event.inGap ? event.hold.heldMs : -1;
+
     const SharedLock* known = locks.find(event.id);
     const bool isInOutage = event.inGap || event.loss == LossCause::Restart || event.loss == LossCause::Failover;
     if (!known || !holdEndOf(event) || isInOutage)

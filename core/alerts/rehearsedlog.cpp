@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rehearsedlog.h"
 
+#include "locks/holdend.h"
+
 namespace lockscope {
 
 namespace {
@@ -19,7 +21,7 @@ void RehearsedLog::take(const LockDelta& delta, const LockMirror& locks, const A
 
     // A recording does not store the summary of a hold with its end.
     for (LockEvent& event : events.events) {
-        if (const SharedLock* lock = event.kind == LockEventKind::Expired ? locks.find(event.id) : nullptr)
+        if (const SharedLock* lock = keyHoldEndOf(event) == HoldEnd::Expired ? locks.find(event.id) : nullptr)
             event.hold = HoldSummary::of(**lock, moment.now);
     }
 

@@ -667,7 +667,7 @@ void EvidenceLedger::noteEndings(const LockDelta& delta)
         endAt(place, now.steady, false);
     }
     for (const LockEvent& event : delta.events) {
-        if (endsLock(event.kind))
+        if (endsLock(event))
             endAt({ event.database, event.key }, now.steadyOf(event.atMs), true);
     }
 }

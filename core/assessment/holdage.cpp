@@ -63,6 +63,9 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
     const HeldBound bound = record.heldBound(now);
     HoldAge age { record.heldFor(isKnownOnlyToTrace(record) ? endOfKnownAge(record, now) : now), bound,
         ageSourceOfRecord(record, bound), record.isAgeProven() };
+    age.isProven = age.isProven && !record.mayHideHandovers;
+    if (bound == HeldBound::Exact && record.mayBeSeveralHolds())
+        age.bound = HeldBound::AtMost;
     age.isLastUse = !age.isProven && age.source == AgeSource::IdleTime && !wasUsedSinceIdleTime(record);
     const HoldEvidence* evidence = record.extras->evidence.get();
     if (!evidence || evidence->isPresumed() || bound != HeldBound::AtLeast)

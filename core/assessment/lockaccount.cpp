@@ -263,7 +263,7 @@ Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family
 /// renewal. If the hold then ends without any renewal, the write is taken for its acquisition.
 bool LockAccount::wasAcquiredDuringScan(const LockEvent& event)
 {
-    if (event.kind == LockEventKind::Renewed || holdEndOf(event)) {
+    if (event.kind == LockEventKind::Renewed || keyHoldEndOf(event)) {
         return m_writtenDuringScan.remove(event.id.slot) && event.kind != LockEventKind::Renewed
             && !event.hold.wasRenewed;
     }
@@ -291,7 +291,7 @@ void LockAccount::take(const LockEvent& event)
     m_latestMs = event.atMs;
     Totals& totals = add(event.database, event.key, event.family);
     totals.changedMs = event.atMs;
-    totals.openHolds = std::max<qint64>(totals.openHolds - (ending ? 1 : 0), 0) + (begins ? 1 : 0);
+    totals.openHolds = std::max<qint64>(totals.openHolds - (keyHoldEndOf(event) ? 1 : 0), 0) + (begins ? 1 : 0);
     totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
     if (begins)
         totals.lastAcquiredMs = event.atMs;

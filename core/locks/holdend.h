@@ -21,6 +21,12 @@ enum class HoldEnd : quint8 { Released, Expired, Forced, Evicted, HandedOver, Un
     return holdEndOf(event.kind, event.forced);
 }
 
+/// Like holdEndOf(), for those who follow the hold of a key: the ending of one of its fields leaves that hold alone.
+[[nodiscard]] inline std::optional<HoldEnd> keyHoldEndOf(const LockEvent& event)
+{
+    return event.isOfField ? std::nullopt : holdEndOf(event);
+}
+
 /// Whether the server dropped a held lock: eviction, restart, failover or flush. LockEvent::loss has the cause.
 [[nodiscard]] inline bool isLoss(const LockEvent& event)
 {

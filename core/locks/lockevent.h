@@ -20,11 +20,13 @@ enum class LockEventKind : quint8 {
 };
 [[nodiscard]] QLatin1StringView lockEventName(LockEventKind kind);
 
-/// Whether nobody holds the lock after it.
-[[nodiscard]] constexpr bool endsLock(LockEventKind kind)
+/// Whether nobody holds the lock after this LockEvent or RecordedEvent.
+template <typename Event> [[nodiscard]] constexpr bool endsLock(const Event& event)
 {
-    return kind == LockEventKind::Released || kind == LockEventKind::Expired || kind == LockEventKind::Evicted
-        || kind == LockEventKind::Forgotten;
+    const LockEventKind kind = event.kind;
+    return !event.isOfField
+        && (kind == LockEventKind::Released || kind == LockEventKind::Expired || kind == LockEventKind::Evicted
+            || kind == LockEventKind::Forgotten);
 }
 
 /// How we came to know: the server named the change, or (tracking) the key alone; a read of that key, or a pass over
@@ -88,6 +90,8 @@ struct LockEvent {
     bool replacedInPlace = false; ///< HolderChanged: a write replaced a string that was never deleted; not recorded
     bool unread = false; ///< the hold was announced but ended before it could be read, so the holder is unknown
     bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
+    /// Released, Expired: only the hash field `token` has ended, and the key is still held by its other fields.
+    bool isOfField = false;
     HoldSummary hold; ///< if the event ends a hold of a live watch; not recorded
     QString forcedBy; ///< `user@host` if `forced`; empty in a replay
 

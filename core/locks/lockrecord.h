@@ -228,7 +228,10 @@ struct LockRecord {
     SteadyTime acquiredAt = unknownTime; ///< when it was seen to be acquired, or is known to have been
     SteadyTime verifiedAt {}; ///< when the server last confirmed token and TTL, or that neither had changed
     LeaseLength lease; ///< longest TTL seen for this holder: the full length of its countdown bar
-    quint32 renewals : 28 = 0; ///< seen extensions by the same holder
+    quint32 renewals : 27 = 0; ///< seen extensions by the same holder
+    /// The token repeats, and a release and an acquisition would have looked like one of the renewals. This qualifies
+    /// the age that is shown; unlike `ageDoubt`, it changes no verdict.
+    bool mayHideHandovers : 1 = false;
     AgeDoubt ageDoubt : 3 = AgeDoubt::None;
     bool isReadOnce : 1 = false; ///< listed without change detection, so nothing is known after `verifiedAt`
     qint32 database = 0;
@@ -296,6 +299,8 @@ struct LockRecord {
     {
         return ageDoubt == AgeDoubt::None || (hasUpperBound() && isAcquiredAtEarliest);
     }
+    /// Whether the age may include earlier holds that had the same token.
+    [[nodiscard]] bool mayBeSeveralHolds() const { return mayHideHandovers || ageDoubt == AgeDoubt::Rewritten; }
     /// Whether the age stops growing at `verifiedAt`.
     [[nodiscard]] bool isAgeFrozen() const { return state == LockState::Stale || isReadOnce; }
     /// The true age may exceed heldFor().

@@ -139,7 +139,7 @@ void AlertIncidents::take(const LockDelta& delta)
 
     for (size_t i = 0; !m_held.isEmpty() && i < delta.events.size(); ++i) {
         const LockEvent& event = delta.events[i];
-        const std::optional<HoldEnd> ending = holdEndOf(event);
+        const std::optional<HoldEnd> ending = keyHoldEndOf(event);
         if (!ending || !m_held.contains({ event.database, event.key }))
             continue;
 

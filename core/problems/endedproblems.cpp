@@ -59,7 +59,7 @@ bool haveExpiredTogether(const Problem& one, const Problem& other)
 void EndedProblems::take(const LockDelta& delta)
 {
     for (const LockEvent& event : delta.events) {
-        if (const std::optional<HoldEnd> ending = holdEndOf(event))
+        if (const std::optional<HoldEnd> ending = keyHoldEndOf(event))
             noteEnding(event, *ending);
     }
     // More holds can end than one delta has room for.

@@ -175,7 +175,7 @@ void FollowedHolds::take(const LockDelta& delta, const EvidenceMoment& now)
 {
     m_hasTakenDelta = true;
     for (const LockEvent& event : delta.events) {
-        const std::optional<HoldEnd> ending = m_byKey.isEmpty() ? std::nullopt : holdEndOf(event);
+        const std::optional<HoldEnd> ending = m_byKey.isEmpty() ? std::nullopt : keyHoldEndOf(event);
         OpenIncident* open = ending ? m_byKey.value({ event.database, event.key }) : nullptr;
         if (!open)
             continue;

@@ -153,7 +153,7 @@ void DeltaWriter::writeEvent(const LockEvent& event, const Instant& instant)
         nameEvent(event, kept);
     m_entries.event(event);
     ++m_events;
-    if (endsLock(event.kind))
+    if (endsLock(event))
         kept.lock = {}; // whoever comes next in this slot is told in full
 }
 

@@ -200,17 +200,11 @@ void HistoryMaker::onStatus(const WatchStatus& status)
         addRecordedDatabases(*m_history, status.databases.isEmpty() ? QList { status.database } : status.databases);
     addStatusLimits(*m_history, status);
     noteRecordedServers(*m_history, status, nowMs());
-    for (qsizetype node = 0; node < status.nodes.size(); ++node) {
-        const QString& name = status.nodes[node].name;
-        if (node == m_history->nodes.size())
-            m_history->nodes.append(name);
-        if (node == qsizetype(m_beginning.nodes.size()))
-            m_beginning.nodes.push_back({ nowMs(), {}, name });
-        QString& known = m_history->nodes[node];
-        if (name != known && !name.isEmpty() && !known.isEmpty())
-            m_history->takeovers.push_back({ nowMs(), known, name });
-        known = name;
-    }
+    m_history->nodes.resize(std::max(m_history->nodes.size(), status.nodes.size()));
+    for (qsizetype node = 0; node < status.nodes.size(); ++node)
+        m_history->nodes[node] = status.nodes[node].name;
+    if (m_masters.take(status, nowMs()))
+        m_history->takeovers = m_masters.takeovers();
     if (status.completeness.complete && !m_inState)
         settle();
 }
@@ -396,6 +390,9 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
 void HistoryMaker::takeEvent(quint32 lock, const RecordedEvent& event, bool wasShortened)
 {
     const HoldEnd end = holdEndOf(event.kind, event.forced).value_or(HoldEnd::Unknown);
+    if (event.isOfField)
+        return endField(lock, end, event);
+
     noteLength(lock, event);
     if (event.kind != LockEventKind::Renewed)
         m_present[lock].lacksTtl = event.ttlMs < 0;
@@ -451,6 +448,12 @@ void HistoryMaker::takeEvent(quint32 lock, const RecordedEvent& event, bool wasS
         endHolds(lock, end, event, wasShortened);
     }
     m_present[lock].segment = m_segment;
+}
+
+void HistoryMaker::endField(quint32 lock, HoldEnd end, const RecordedEvent& event)
+{
+    if (const quint32 field = openOf(lock, event.token.value_or(0)); field != none)
+        close(lock, field, end, event.certain);
 }
 
 void HistoryMaker::endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event, bool wasShortened)
@@ -675,7 +678,9 @@ void HistoryMaker::append(const HistoryMaker& later)
     if (beginning.isAfterGap)
         doubtOpen();
     const std::vector<quint32> lockOf = joinLocks(more.locks);
-    joinTakeovers(later);
+    m_masters.append(later.m_masters);
+    history.takeovers = m_masters.takeovers();
+    history.nodes = more.nodes + history.nodes.mid(more.nodes.size());
     for (const ServerPeriod& period : more.periods)
         addServerPeriod(history, period);
     joinHolds(later, lockOf);
@@ -716,23 +721,6 @@ std::vector<quint32> HistoryMaker::joinLocks(const std::vector<RecordedName>& mo
     }
     m_present.resize(locks.size());
     return lockOf;
-}
-
-void HistoryMaker::joinTakeovers(const HistoryMaker& later)
-{
-    std::vector<RecordedTakeover>& takeovers = m_history->takeovers;
-    const LockHistory& more = *later.m_history;
-    const auto known = qsizetype(takeovers.size());
-    takeovers.insert(takeovers.end(), more.takeovers.begin(), more.takeovers.end());
-    for (qsizetype node = 0; node < std::min(m_history->nodes.size(), more.nodes.size()); ++node) {
-        RecordedTakeover first = later.m_beginning.nodes[size_t(node)];
-        first.from = m_history->nodes[node];
-        if (first.from != first.to && !first.from.isEmpty() && !first.to.isEmpty())
-            takeovers.push_back(first);
-    }
-    std::stable_sort(takeovers.begin() + known, takeovers.end(),
-        [](const RecordedTakeover& one, const RecordedTakeover& other) { return one.atMs < other.atMs; });
-    m_history->nodes = more.nodes + m_history->nodes.mid(more.nodes.size());
 }
 
 /// A hold that was there already goes on as onLock() and onEvent() would have had it go on.

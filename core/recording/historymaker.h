@@ -3,6 +3,7 @@
 
 #include "base/slottable.h"
 #include "recording/lockhistory.h"
+#include "recording/masterlog.h"
 #include "recording/positionindex.h"
 
 namespace lockscope {
@@ -84,7 +85,6 @@ private:
         std::vector<quint32> renewed; // since then, of the first of LockHistory::intervals
         size_t waits = 0; // so many of LockHistory::waits
         size_t overlaps = 0;
-        std::vector<RecordedTakeover> nodes; // who was the master when each was first told of
         qint64 atMs = 0;
         bool isAll = true; // false: there were more holders or stale locks, or the clock was set since
         qint64 clockSetBy = 0; // since the time before
@@ -94,7 +94,6 @@ private:
     [[nodiscard]] qint64 nowMs() const { return m_reader ? m_reader->nowMs() : m_liveMs; }
     void noteBeginning();
     [[nodiscard]] std::vector<quint32> joinLocks(const std::vector<RecordedName>& more);
-    void joinTakeovers(const HistoryMaker& later);
     void joinHolds(const HistoryMaker& later, const std::vector<quint32>& lockOf);
     template <typename Stretch, typename IsSame>
     void join(std::vector<Stretch>& known, const std::vector<Stretch>& more, size_t before, quint32 Present::*present,
@@ -106,6 +105,7 @@ private:
     [[nodiscard]] quint32 openOf(quint32 lock, TokenPrint token) const;
     quint32 open(quint32 lock, TokenPrint token, bool isFromKnown, LockMode mode = LockMode::Exclusive);
     void close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss = LossCause::None);
+    void endField(quint32 lock, HoldEnd end, const RecordedEvent& event);
     void endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event, bool wasShortened);
     void closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss = LossCause::None);
     void noteOutage(const WatchStatus& status);
@@ -134,6 +134,7 @@ private:
     bool m_isSettling = false; // after a time without a recording, until a pass has seen all locks again
     qint64 m_knownUntilMs = 0; // settling: before that time
     Beginning m_beginning;
+    MasterLog m_masters;
     std::optional<RecordedGap> m_outage; // in progress
     bool m_outageHasEntry = false; // the recording gets a gap entry when it ends
     bool m_isDamaged = false; // the rest of the last segment was

@@ -32,7 +32,8 @@ RecordedEvent liveEventOf(const LockEvent& event)
         .inGap = event.inGap,
         .leadMs = event.unread && event.sinceMs > 0 ? std::max<qint64>(event.atMs - event.sinceMs, 0) : 0,
         .heldMs = isTimed ? qint32(event.hold.heldMs) : -1,
-        .isAmbiguous = event.hold.isAmbiguous };
+        .isAmbiguous = event.hold.isAmbiguous,
+        .isOfField = event.isOfField };
 }
 
 void nameLiveLock(LockEvent& event, const LockRecord& lock)

@@ -26,7 +26,7 @@ public:
     {
         if (event.kind == LockEventKind::Gap)
             return m_entries.gap({ event.sinceMs, event.atMs, GapReason::LinkLost });
-        const bool isEnding = holdEndOf(event).has_value();
+        const bool isEnding = keyHoldEndOf(event).has_value();
         const bool isStart = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::Found;
         const bool isFirst = !m_slots.contains({ event.database, event.key });
         const std::optional<quint32> slot

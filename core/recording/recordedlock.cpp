@@ -105,6 +105,7 @@ LockEvent eventOf(const RecordedEvent& event, qint64 atMs)
     replayed.forced = event.forced;
     replayed.unread = event.unread;
     replayed.inGap = event.inGap;
+    replayed.isOfField = event.isOfField;
     return replayed;
 }
 

@@ -81,6 +81,7 @@ struct RecordedEvent {
     qint64 leadMs = 0; ///< Acquired and `unread`: how long before the event the hold began
     qint32 heldMs = -1; ///< of the hold that the event ends, as in HoldSummary; -1 if its start or end was not seen
     bool isAmbiguous = false; ///< `heldMs` is an estimate
+    bool isOfField = false; ///< as in LockEvent
 };
 
 /// The event as a watch reported it at `atMs`, without the lock's name and id. Tokens are shownPrint().

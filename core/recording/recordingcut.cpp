@@ -147,12 +147,12 @@ public:
         if (!m_isOpen || !wanted)
             return;
         Copied& copied = named(event.slot);
-        copied.isHeld = !endsLock(event.kind);
+        copied.isHeld = !endsLock(event);
         LockEvent replayed = eventOf(*wanted, m_reader->nowMs());
         replayed.hold = { .heldMs = wanted->heldMs, .isStartKnown = true, .isAmbiguous = wanted->isAmbiguous };
         replayed.id = { event.slot, 1 };
         m_entries.event(replayed);
-        if (endsLock(event.kind))
+        if (endsLock(event))
             copied.lock = {};
         else if (m_holders && wanted->kind == LockEventKind::HolderChanged && !wanted->token && !wanted->previous)
             onGone(event.slot);
@@ -283,7 +283,8 @@ private:
         }
         for (Error& trouble : m_status.troubles)
             hide(trouble.endpoint);
-        m_status.followedFrom.clear();
+        if (!m_status.followedFrom.isEmpty())
+            hide(m_status.followedFrom);
         m_status.error.reset();
     }
 

@@ -12,6 +12,7 @@
 #include <QCborValue>
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -61,7 +62,34 @@ constexpr quint64 extraFields = HoldersField | RhythmField | DoubtsField | Doubt
 
 enum EventFlag : quint8 { CertainFlag = 1, TokenFlag = 2, PreviousFlag = 4, TtlFlag = 8, DetailFlag = 16 };
 /// The byte that DetailFlag announces, since version 2.
-enum EventDetail : quint8 { LossBits = 7, ForcedBit = 8, InGapBit = 16, UnreadBit = 32 };
+enum EventDetail : quint8 {
+    LossBits = 7,
+    ForcedBit = 8,
+    InGapBit = 16,
+    UnreadBit = 32,
+    FieldReleasedBit = 64,
+    FieldExpiredBit = 128
+};
+
+/// A recording has one flag for an acquisition that may have been later than its recorded time.
+bool isRecordedAsEarliest(const LockRecord& lock)
+{
+    return lock.isAcquiredAtEarliest
+        || (lock.acquiredAt != unknownTime && lock.hasDeadline() && lock.mayBeSeveralHolds());
+}
+
+/// Earlier versions take an ending for that of the whole key. The ending of a field is therefore stored as the change
+/// of holder that says "one of several has left", and further bits say how.
+constexpr quint8 fieldKindBits = FieldReleasedBit | FieldExpiredBit;
+
+void restoreFieldEnding(RecordedEvent& event, quint8 detail)
+{
+    if ((detail & fieldKindBits) == 0 || event.kind != LockEventKind::HolderChanged)
+        return;
+    event.kind = (detail & FieldExpiredBit) != 0 ? LockEventKind::Expired : LockEventKind::Released;
+    event.token = std::exchange(event.previous, std::nullopt);
+    event.isOfField = true;
+}
 
 bool readEventDetail(ByteUnpacker& in, RecordedEvent& event)
 {
@@ -70,6 +98,7 @@ bool readEventDetail(ByteUnpacker& in, RecordedEvent& event)
     event.forced = (detail & ForcedBit) != 0;
     event.inGap = (detail & InGapBit) != 0;
     event.unread = (detail & UnreadBit) != 0;
+    restoreFieldEnding(event, detail);
     if (event.unread && event.kind == LockEventKind::Acquired)
         event.leadMs = qint64(std::min<quint64>(in.number(), quint64(maximumTtlMs)));
     return event.loss == LossCause(detail & LossBits);
@@ -110,7 +139,7 @@ quint64 changedFields(const LockRecord& now, const LockRecord& before)
     note(now.deadline != before.deadline, DeadlineField);
     note(now.firstSeen != before.firstSeen, FirstSeenField);
     note(now.acquiredAt != before.acquiredAt, AcquiredField);
-    note(now.packedIdle != before.packedIdle || now.isAcquiredAtEarliest != before.isAcquiredAtEarliest, AgeField);
+    note(now.packedIdle != before.packedIdle || isRecordedAsEarliest(now) != isRecordedAsEarliest(before), AgeField);
     note(now.verifiedAt != before.verifiedAt, VerifiedField);
     note(now.lease != before.lease, LeaseField);
     note(recordedRenewals(now) != recordedRenewals(before), RenewalsField);
@@ -437,7 +466,7 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
     if (fields & AcquiredField)
         optionalTime(record.acquiredAt != unknownTime, record.acquiredAt, now);
     if (fields & AgeField)
-        m_out.number(quint64(record.idleSeconds() + 1) << 1U | (record.isAcquiredAtEarliest ? 1U : 0U));
+        m_out.number(quint64(record.idleSeconds() + 1) << 1U | (isRecordedAsEarliest(record) ? 1U : 0U));
     if (fields & VerifiedField)
         optionalTime(true, record.verifiedAt, now);
     if (fields & LeaseField)
@@ -538,11 +567,14 @@ void EntryWriter::event(const LockEvent& event)
     writeLength(event);
     begin(EventTag);
     m_out.number(event.id.slot);
-    m_out.byte(quint8(quint8(event.kind) | quint8(event.source) << 4));
+    const LockEventKind kind = event.isOfField ? LockEventKind::HolderChanged : event.kind;
+    m_out.byte(quint8(quint8(kind) | quint8(event.source) << 4));
+    const quint8 fieldBit = event.kind == LockEventKind::Expired ? FieldExpiredBit : FieldReleasedBit;
     const auto detail = quint8(quint8(event.loss) | (event.forced ? ForcedBit : 0) | (event.inGap ? InGapBit : 0)
-        | (event.unread ? UnreadBit : 0));
+        | (event.unread ? UnreadBit : 0) | (event.isOfField ? fieldBit : 0));
+    const quint8 tokenFlag = event.isOfField ? PreviousFlag : TokenFlag;
     const auto flags = quint8((detail != 0 ? DetailFlag : 0) | (event.certain ? CertainFlag : 0)
-        | (token ? TokenFlag : 0) | (previous ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
+        | (token ? tokenFlag : 0) | (previous ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
     m_out.byte(flags);
     if (token)
         m_out.four(m_tokens.printOf(token));
@@ -896,7 +928,7 @@ bool EntryReader::readEvent(ByteUnpacker& in)
         return false;
     if (*tenant == Tenant::Unwanted)
         return true;
-    if (endsLock(event.kind))
+    if (endsLock(event))
         *tenant = Tenant::Gone;
     else
         bringNear(&m_slots.at(event.slot), 1); // the lock's state follows

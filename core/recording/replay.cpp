@@ -165,7 +165,7 @@ void Replay::onEvent(const RecordedEvent& event)
     told.id = { event.slot, tenant.generation };
     told.key = name.key;
     m_delta.events.push_back(told);
-    if (endsLock(event.kind))
+    if (endsLock(event))
         end(event.slot);
 }
 

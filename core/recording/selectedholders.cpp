@@ -55,7 +55,7 @@ std::optional<RecordedEvent> SelectedHolders::reduce(RecordedEvent event, bool i
         // Without a token, the event says that one of several holders has left.
         if (!isAfterHolder || (event.token && !isOfHolder))
             event.previous.reset();
-    } else if (!isOfHolder && !(isHeld && (endsLock(event.kind) || event.kind == LockEventKind::LostTtl))) {
+    } else if (!isOfHolder && !(isHeld && (endsLock(event) || event.kind == LockEventKind::LostTtl))) {
         return {};
     } else if (!isAfterHolder) {
         event.previous.reset();

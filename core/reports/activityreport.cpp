@@ -29,6 +29,10 @@ QString commandOutcomeText(CommandOutcome outcome)
         return KeyActivityText::tr("renewed");
     case CommandOutcome::Released:
         return KeyActivityText::tr("released");
+    case CommandOutcome::Deleted:
+        return KeyActivityText::tr("released another's hold");
+    case CommandOutcome::Overwrote:
+        return KeyActivityText::tr("overwrote the token");
     case CommandOutcome::NoEffect:
         return KeyActivityText::tr("no effect");
     case CommandOutcome::Failed:

@@ -50,6 +50,8 @@ void writeEnding(JsonWriter& json, const LockEvent& event)
         json.field("forced_by", event.forcedBy);
     if (event.unread)
         json.field("unread", true);
+    if (event.isOfField)
+        json.field("others_remain", true);
 }
 
 QList<OwnerHint> hintsOf(FamilyId family, bool hasToken, const QByteArray& token)

@@ -137,7 +137,7 @@ void LockMeter::count(const LockEvent& event)
     }
 }
 
-/// Permits and readers come and go without events. Expiries and losses count keys, whatever the number of holders.
+/// Permits and readers come and go without events. Expiries and losses count keys, and fields with a TTL of their own.
 void LockMeter::countImplied(const HoldChange& change)
 {
     const HeldInterval& held = change.held;

@@ -80,7 +80,7 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
     m_rows->prominence().decide();
     for (const LockEvent& event : delta.events) {
         m_traces.explain(event);
-        if (m_isBriefFolded && holdEndOf(event))
+        if (m_isBriefFolded && keyHoldEndOf(event))
             m_brief.ended(event, now);
     }
     // Under heavy traffic, a whole second's worth of these would take longer than a frame to place.

@@ -66,7 +66,7 @@ void RecentChanges::ended(const LockRecord& last, SteadyTime at)
 
 void RecentChanges::explain(const LockEvent& event)
 {
-    const LockEnd how = holdEndOf(event).value_or(LockEnd::Unknown);
+    const LockEnd how = keyHoldEndOf(event).value_or(LockEnd::Unknown);
     if (how == LockEnd::Unknown || event.kind == LockEventKind::HolderChanged || m_endings.empty())
         return;
     const auto found = m_endings.find(event.id.slot);

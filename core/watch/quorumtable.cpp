@@ -110,7 +110,7 @@ void QuorumTable::applyEvent(const LockEvent& event)
             m_out.events->push(event);
         return;
     }
-    if (event.node >= m_masters.size())
+    if (event.node >= m_masters.size() || event.isOfField)
         return;
     if (event.unread)
         return applyUnread(event);
@@ -454,6 +454,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
     record.deadline = noDeadline;
     record.verifiedAt = SteadyTime::max();
     record.ageDoubt = AgeDoubt::None;
+    record.mayHideHandovers = false;
     for (const size_t master : supporters(group, votes)) {
         const LockRecord* other = recordOf(group, master);
         if (!other)
@@ -462,6 +463,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
         accessed.push_back(other->firstSeen - std::chrono::seconds(std::max<qint64>(other->idleSeconds(), 0)));
         isEarliest = isEarliest || other->isAcquiredAtEarliest;
         record.ageDoubt = std::max(AgeDoubt(record.ageDoubt), AgeDoubt(other->ageDoubt));
+        record.mayHideHandovers = record.mayHideHandovers || other->mayHideHandovers;
         hasIdleTime = hasIdleTime || other->idleSeconds() >= 0;
         if (other->acquiredAt != unknownTime)
             acquired.push_back(other->acquiredAt);

@@ -527,6 +527,8 @@ void WatchedDatabases::fillStatus(WatchStatus& status) const
     }
     std::sort(status.databases.begin(), status.databases.end());
     mergeStatus(status, all);
+    if (m_map.kind == Topology::Cluster)
+        status.elsewhere = otherDatabasesOfCluster(all);
     status.elsewhere.removeIf(
         [&status](const DatabaseKeys& found) { return status.databases.contains(found.database); });
     if (isQuorumGroup()) {

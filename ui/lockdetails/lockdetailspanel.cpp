@@ -421,7 +421,7 @@ QString LockDetailsPanel::goneText() const
     const LockEvent* next = nullptr;
     for (int row = 0; row < m_history->rowCount(); ++row) {
         const LockEvent* event = m_history->eventAt(row);
-        if (event->kind == LockEventKind::Gap)
+        if (event->kind == LockEventKind::Gap || event->isOfField)
             continue;
         if (!next && !event->forcedBy.isEmpty())
             return tr("The lock was force-released by %1 at %2.")

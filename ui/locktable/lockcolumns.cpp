@@ -175,6 +175,8 @@ QString briefAgeText(const LockRecord& lock, SteadyTime time, bool hasEnded)
         return holdAgeText(age);
 
     const QString text = fineHoldTimeText(lock.surelyHeldFor(time));
+    if (lock.mayBeSeveralHolds())
+        return QString(u"~ " + text);
     return hasEnded || lock.heldBound(time) != HeldBound::Exact ? QString(u"≥ " + text) : text;
 }
 

@@ -103,8 +103,9 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
             CardWords::tr("The waiters only read the key. None of them tried to acquire the lock."), false);
     }
     // A presumed hold has a warning that gives the reason.
-    if (!verdict.isPresumed && !holdAgeOf(lock, context.now).isProven && lock.ageDoubt != AgeDoubt::None)
-        lines += sentenceEvidence(CardWords::tr("The age is unproven: %1.").arg(ageDoubtText(lock.ageDoubt)), false);
+    const AgeDoubt ageDoubt = lock.mayHideHandovers ? AgeDoubt::Rewritten : AgeDoubt(lock.ageDoubt);
+    if (!verdict.isPresumed && !holdAgeOf(lock, context.now).isProven && ageDoubt != AgeDoubt::None)
+        lines += sentenceEvidence(CardWords::tr("The age is unproven: %1.").arg(ageDoubtText(ageDoubt)), false);
 
     // The deadline is a part of the token.
     if (context.disclosure == Disclosure::Tokens)

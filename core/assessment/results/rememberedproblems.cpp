@@ -157,7 +157,7 @@ void RememberedProblems::take(const LockDelta& delta)
                 && event.database == problem.database && problem.keys.contains(event.key))
                 problem.resolve(Resolution::Succeeded, event.atMs);
 
-            const std::optional<HoldEnd> ending = problem.locks.empty() ? std::nullopt : holdEndOf(event);
+            const std::optional<HoldEnd> ending = problem.locks.empty() ? std::nullopt : keyHoldEndOf(event);
             const auto isEnded = [&event](const SharedLock& lock) { return lock->id == event.id; };
             if (ending && std::erase_if(problem.locks, isEnded) > 0
                 && (problem.locks.empty() || problem.kind == ProblemKind::Deadlock)) {

@@ -23,7 +23,7 @@ std::optional<KeyActivity> keyActivityOf(const TraceReport& report, qint32 datab
 QLatin1StringView commandOutcomeName(CommandOutcome outcome)
 {
     static constexpr std::array<const char*, commandOutcomeCount> names { "", "acquired", "refused", "renewed",
-        "released", "no_effect", "failed" };
+        "released", "deleted", "overwrote", "no_effect", "failed" };
     return QLatin1StringView(names[size_t(outcome)]);
 }
 

@@ -19,6 +19,8 @@ enum class CommandOutcome : quint8 {
     Refused,
     Renewed,
     Released,
+    Deleted, ///< the client has released another client's hold
+    Overwrote, ///< the write has replaced the token of a hold
     NoEffect, ///< a release, a renewal or a script that changed nothing
     Failed, ///< the server returned an error
 };

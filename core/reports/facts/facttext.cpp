@@ -158,6 +158,8 @@ QString alikeCommandText(const AlikeAccesses& group)
     static constexpr std::array<const char*, commandOutcomeCount> outcomes { nullptr,
         QT_TRANSLATE_NOOP("lockscope::Facts", "%1 acquired"), QT_TRANSLATE_NOOP("lockscope::Facts", "%1 refused"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "%1 renewed"), QT_TRANSLATE_NOOP("lockscope::Facts", "%1 released"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 released another's hold"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 overwrote the token"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "%1 without effect"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "%1 failed") };
     const char* outcome = outcomes[size_t(group.outcome)];

@@ -114,7 +114,8 @@ void AccessCounts::correctToRefusal(qint64 atUs, const CountedAccess& retry)
     }
     if (best) {
         --best->outcomes[size_t(CommandOutcome::NoEffect)];
-        ++best->outcomes[size_t(CommandOutcome::Refused)];
+        const bool isCertain = retry.outcomes[size_t(CommandOutcome::Refused)] > 0;
+        ++best->outcomes[size_t(isCertain ? CommandOutcome::Refused : CommandOutcome::Unknown)];
     }
 }
 

@@ -29,7 +29,8 @@ public:
     /// A client that made none of the open attempts has held the key since `heldSinceUs`. If that hold preceded all of
     /// them, they were refused.
     void refuseOpenAttempts(qint64 heldSinceUs);
-    /// The command at `atUs` seemed to have no effect, but `retry` shows that it was refused.
+    /// The command at `atUs` seemed to have no effect, but `retry` shows that it was refused, as certainly as `retry`
+    /// was.
     void correctToRefusal(qint64 atUs, const CountedAccess& retry);
     /// The key may have changed hands, so the outcomes of the open attempts remain unknown.
     void abandonOpenAttempts();

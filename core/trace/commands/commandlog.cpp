@@ -108,7 +108,7 @@ void CommandLog::correctToRefusal(qint64 atUs, LoggedCommand& retry)
         --entry->count;
         ++retry.count;
     } else {
-        entry->outcome = CommandOutcome::Refused;
+        entry->outcome = retry.outcome;
         entry->signature.shape = retry.signature.shape;
         entry->isTurn = entry->isNotable = entry->isAnomaly = false;
     }

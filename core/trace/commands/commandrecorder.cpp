@@ -230,7 +230,7 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     m_text.read(target.key, lines, verdict);
     LoggedCommand command = loggedCommandOf(lines.front(), verdict, m_text.signature());
     command.address = m_peer->address;
-    const qint64 provenRefusalUs = verdict.outcome == CommandOutcome::Refused ? verdict.step.provenRefusalUs : 0;
+    const qint64 provenRefusalUs = verdict.step.provenRefusalUs;
     LoggedCommand logged = command;
     if (provenRefusalUs != 0)
         commands.log.correctToRefusal(provenRefusalUs, logged);

@@ -6,6 +6,8 @@
 #include "locks/names/namewords.h"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 namespace lockscope {
 
@@ -45,6 +47,33 @@ qint64 startOfEarlierHold(const KeyTrace& trace)
 }
 
 quint64 shownTokenId(std::string_view value) { return value.empty() ? 0 : traceTokenId(traceBytes(value)); }
+
+/// Unknown for the steps that are no lock operation.
+CommandOutcome commandOutcomeOf(StepOutcome outcome)
+{
+    using Pair = std::pair<StepOutcome, CommandOutcome>;
+    static constexpr std::array pairs { Pair(StepOutcome::Acquired, CommandOutcome::Acquired),
+        Pair(StepOutcome::Refused, CommandOutcome::Refused), Pair(StepOutcome::Renewed, CommandOutcome::Renewed),
+        Pair(StepOutcome::Released, CommandOutcome::Released), Pair(StepOutcome::Deleted, CommandOutcome::Deleted),
+        Pair(StepOutcome::Overwrote, CommandOutcome::Overwrote), Pair(StepOutcome::NoEffect, CommandOutcome::NoEffect),
+        Pair(StepOutcome::Failed, CommandOutcome::Failed) };
+    const auto found = std::ranges::find(pairs, outcome, &Pair::first);
+    return found == pairs.end() ? CommandOutcome::Unknown : found->second;
+}
+
+/// A command has the outcome of its step, or none: unlike a step, it cannot say that an outcome is only probable.
+CommandOutcome outcomeLikeStep(const CommandVerdict& verdict, const KeyChange& change, bool isLock)
+{
+    const StepVerdict& step = verdict.step;
+    if (!step.isStep) {
+        const bool isForeign = verdict.outcome == CommandOutcome::Released && change.ending == TracedEnding::Deleted;
+        return isForeign ? CommandOutcome::Deleted : verdict.outcome;
+    }
+
+    const CommandOutcome named = commandOutcomeOf(step.outcome);
+    const bool isProven = verdict.outcome != CommandOutcome::Unknown || (isLock && named == CommandOutcome::Overwrote);
+    return named == verdict.outcome || (isProven && step.isCertain) ? named : CommandOutcome::Unknown;
+}
 
 } // namespace
 
@@ -170,6 +199,7 @@ CommandVerdict CommandJudge::verdict(const KeyChange& change) const
     verdict.isTurn = change.has(TracedEvent::Kind::Acquired) || change.isRelease()
         || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
     verdict.step = stepVerdictOf({ m_key, m_effect, change, m_wasKnown }, verdict);
+    verdict.outcome = outcomeLikeStep(verdict, change, isLock);
     return verdict;
 }
 

@@ -68,6 +68,8 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type, qint64 timeUs)
     const TokenScope scope = tokenScopeOf(traceBytes(token), type);
     facts.isDistinct = scope != TokenScope::Shared;
     facts.isUnique = identifiesHold(scope);
+    facts.isSecond
+        = scope == TokenScope::Holder && facts.owner == 0 && valueSenseOf(traceBytes(token)).kind == ValueKind::Time;
 
     const bool mayBeRewritten = type == KeyType::String && timeUs > 0 && shape != TokenShape::Hex;
     if (const QByteArrayList parts

@@ -12,6 +12,7 @@ struct TokenFacts {
     bool isDistinct = false; ///< by tokenScopeOf(), it identifies one holder; a constant such as `1` does not
     bool isUnique = false; ///< by tokenScopeOf(), it identifies one hold, and therefore one request for the lock
     bool isGenerated = false; ///< it looks like the token of a lock library
+    bool isSecond = false; ///< it is a time in whole seconds, which every thread offers for a second
     /// Identifies the thread of a member of the form `UUID:THREAD`, which a thread uses for all of its locks; else 0.
     quint64 owner = 0;
     quint32 thread = 0;

@@ -13,6 +13,17 @@ constexpr size_t mostTracedHolds = 256;
 /// The next command on the key consumes them, so only readings and Lockscope's own commands can add more.
 constexpr size_t mostHoldEvents = 8;
 
+/// Lockscope can release or extend another client's hold with its token. Null if only Lockscope has used the token.
+PeerRef latestApplicationPeer(const PeerSet& peers)
+{
+    if (!peers.latest() || !isLockscopeClientName(peers.latest()->knownName))
+        return peers.latest();
+
+    const auto found = std::ranges::find_if(
+        peers.all(), [](const PeerRef& peer) { return !isLockscopeClientName(peer->knownName); });
+    return found == peers.all().end() ? PeerRef() : *found;
+}
+
 } // namespace
 
 KeyLedger::KeyLedger(qint64 nowUs)
@@ -94,6 +105,11 @@ TracedHold& KeyLedger::beginHold(TracedHold hold, const LockEffect* effect)
 void KeyLedger::endHold(const TracedHold& hold, TracedEnding how, qint64 atUs, const LockEffect* by)
 {
     tallyHold(m_waits.tally(), hold, atUs);
+    if (by && how == TracedEnding::Released && hold.clientId && !hold.peers.all().empty()) {
+        // The release has added its connection to the peers of a hold that it proves.
+        const bool hasMoved = hold.peers.all().size() > 1;
+        m_waits.tally().noteRelease(*by->peer(), !hasMoved && hold.peers.contains(by->peer()));
+    }
     report({ TracedEvent::Kind::Ended, atUs, &hold, by, how });
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
 }
@@ -250,7 +266,7 @@ void KeyLedger::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs)
         return;
     }
 
-    const quint64 id = hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest());
+    const quint64 id = hold.clientId ? *hold.clientId : tally.admit(latestApplicationPeer(hold.peers));
     const TracePeer* acquirer = hold.peers.all().empty() ? nullptr : hold.peers.all().front().get();
     tally.addHold(id, sinceUs, lengthUs, !hold.clientId, acquirer);
 }

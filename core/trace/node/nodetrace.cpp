@@ -194,11 +194,7 @@ void NodeTrace::onCommand(const MonitorLine& line, const PeerRef& peer)
     if (line.verb == MonitorVerb::Ttl)
         m_isTtlInSeconds = isMonitorWord(line.name, "ttl");
 
-    using Line = SilentScripts::Line;
-    if (line.verb == MonitorVerb::Script)
-        m_silentScripts.take(isOfLockscope(*peer) ? Line::OwnCall : Line::Call);
-    else
-        m_silentScripts.take(line.client.empty() ? Line::Step : Line::Other);
+    m_silentScripts.take(line, line.verb == MonitorVerb::Script && isOfLockscope(*peer));
 }
 
 void NodeTrace::onAnnouncement(std::string_view message)

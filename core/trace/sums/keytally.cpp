@@ -29,6 +29,18 @@ bool hasWorkedSince(const TracePeer& peer, qint64 timeUs)
     return peer.lastWorkUs > timeUs && peer.lastWorkUs > peer.lastHandoverUs;
 }
 
+bool isLockscopePeer(const TracePeer& peer)
+{
+    return isLockscopeClientName(peer.knownName) || isLockscopeClientName(peer.name);
+}
+
+/// Lockscope uses a holder's token when it releases or extends the lock, but it is not the process that the token
+/// names.
+quint64 talliedIdOf(const TracePeer& peer)
+{
+    return peer.process != 0 && isLockscopePeer(peer) ? peer.clientId(peer.process + 1) : peer.clientId();
+}
+
 } // namespace
 
 void WaitSpan::noteRetry(qint64 timeUs)
@@ -49,18 +61,34 @@ bool TalliedClient::skipsTurns() const
     return habit.skipsTurns(sums.holds.totalUs() / std::max<qint64>(sums.holds.count(), 1));
 }
 
-std::pair<PeriodSum, WaitBound> TalliedClient::waits() const
+std::pair<PeriodSum, WaitBound> TalliedClient::waits(const HostPool* pool) const
 {
+    const bool isPooled = pool != nullptr;
     PeriodSum all = sums.waits;
-    if (skipsTurns())
-        return { all, habit.maySkipQuickly() ? WaitBound::AtLeast : sums.bound };
+    all.add(byReading.counted(isPooled));
 
-    const bool countsNewTokens = withNewTokens.count > 0 && !habit.repeatsTokens();
+    // No single connection of a pool need show the rhythm of a waiting thread.
+    const bool hasAsked = sums.refusals > 0 || habit.acquiredUs() != 0;
+    const bool mayMissWaits
+        = pool && (byReading.byConnection.count > 0 || (pool->hasAlternated() && hasAsked && !hasLinkedWaits()));
+    if (skipsTurns())
+        return { all, mayMissWaits || habit.maySkipQuickly() ? WaitBound::AtLeast : sums.bound };
+
+    const bool countsNewTokens = withNewTokens.byConnection.count > 0 && !habit.repeatsTokens();
     all.add(retried);
-    all.add(countsNewTokens ? withNewTokens : PeriodSum());
-    const bool isJoint = jointWaits.totalUs > all.totalUs;
-    const WaitBound bound = isJoint || hasRhythmWaits || countsNewTokens ? WaitBound::AtLeast : sums.bound;
+    all.add(byRhythm.counted(isPooled));
+    all.add(countsNewTokens ? withNewTokens.counted(isPooled) : PeriodSum());
+
+    const bool isJoint = jointWaits.totalUs > all.totalUs && (!isPooled || hasLinkedWaits());
+    const bool isMinimum = isJoint || hasRhythmWaits || countsNewTokens || mayMissWaits;
+    const WaitBound bound = isMinimum ? WaitBound::AtLeast : sums.bound;
     return { isJoint ? jointWaits : all, habit.maySkipQuickly() ? WaitBound::About : bound };
+}
+
+void TalliedClient::clearUndecidedWaits()
+{
+    retried = jointWaits = {};
+    byReading = byRhythm = withNewTokens = {};
 }
 
 quint64 KeyTally::admit(const PeerRef& peer)
@@ -69,8 +97,8 @@ quint64 KeyTally::admit(const PeerRef& peer)
         return 0;
 
     // The rest of the room is kept for hosts, because an application may name each of its connections.
-    const bool isCrowded = m_clients.size() >= mostTalliedClients / 2 && !m_clients.contains(peer->clientId());
-    const quint64 id = isCrowded ? peer->clientId(0) : peer->clientId();
+    const bool isCrowded = m_clients.size() >= mostTalliedClients / 2 && !m_clients.contains(talliedIdOf(*peer));
+    const quint64 id = isCrowded ? peer->clientId(0) : talliedIdOf(*peer);
     if (m_clients.size() >= mostTalliedClients && !m_clients.contains(id))
         return 0;
 
@@ -136,9 +164,49 @@ void KeyTally::extend(PeriodSum& sum, WaitSpan& span, qint64 untilUs)
 void KeyTally::addWait(quint64 id, WaitProof proof, WaitSpan& span, qint64 untilUs)
 {
     TalliedClient& waiter = client(id);
-    waiter.hasRhythmWaits = waiter.hasRhythmWaits || proof == WaitProof::Rhythm;
-    PeriodSum& polled = proof == WaitProof::NewTokens ? waiter.withNewTokens : waiter.retried;
-    extend(proof == WaitProof::Presence ? waiter.sums.waits : polled, span, untilUs);
+    waiter.hasRhythmWaits = waiter.hasRhythmWaits || proof == WaitProof::Rhythm || proof == WaitProof::Holder;
+    if (proof < WaitProof::Reading)
+        return extend(proof == WaitProof::Presence ? waiter.sums.waits : waiter.retried, span, untilUs);
+
+    UnlinkedWaits& polled = proof == WaitProof::Rhythm ? waiter.byRhythm : waiter.withNewTokens;
+    UnlinkedWaits& waits = proof == WaitProof::Reading ? waiter.byReading : polled;
+    waits.byHost.add(addToHost(waiter, std::max(span.sinceUs, span.countedUs), untilUs));
+    extend(waits.byConnection, span, untilUs);
+}
+
+PeriodSum KeyTally::addToHost(const TalliedClient& waiter, qint64 sinceUs, qint64 untilUs)
+{
+    const auto pool = waiter.peer ? m_pools.find(waiter.peer->host) : m_pools.end();
+    return pool == m_pools.end() ? PeriodSum() : pool->second.add(sinceUs, untilUs);
+}
+
+const HostPool* KeyTally::poolOf(const TalliedClient& waiter) const
+{
+    const auto pool = waiter.peer ? m_pools.find(waiter.peer->host) : m_pools.end();
+    return pool != m_pools.end() && pool->second.mayBePool() ? &pool->second : nullptr;
+}
+
+void KeyTally::noteLook(const TracePeer& peer, qint64 timeUs)
+{
+    if (m_pools.size() >= mostTalliedClients && !m_pools.contains(peer.host))
+        return;
+
+    const auto [entry, isNew] = m_pools.try_emplace(peer.host);
+    m_poolBytes -= isNew ? 0 : std::min(m_poolBytes, entry->second.approximateBytes());
+    entry->second.noteLook(peer, timeUs);
+    m_poolBytes += entry->second.approximateBytes();
+}
+
+void KeyTally::noteAcquisition(const TracePeer& peer, qint64 timeUs)
+{
+    if (const auto pool = m_pools.find(peer.host); pool != m_pools.end())
+        pool->second.noteAcquisition(peer, timeUs);
+}
+
+void KeyTally::noteRelease(const TracePeer& peer, bool isByAcquirer)
+{
+    if (const auto pool = m_pools.find(peer.host); pool != m_pools.end())
+        pool->second.noteRelease(isByAcquirer);
 }
 
 void KeyTally::addAbandonedWait(quint64 id, WaitSpan& span, qint64 latestUs)
@@ -191,8 +259,12 @@ void KeyTally::endJointWait(quint64 id, const TracePeer& peer, qint64 timeUs)
 
     // Requests that are each refused once do their other work in between.
     const qint64 busyRetries = waiter.jointBusyRetries + (hasWorkedSince(peer, span.lastUs) ? 1 : 0);
-    if (!isJointWaitOver(span, timeUs) && 2 * busyRetries <= span.retries)
-        extend(waiter.jointWaits, span, timeUs);
+    if (isJointWaitOver(span, timeUs) || 2 * busyRetries > span.retries)
+        return;
+
+    if (!waiter.hasLinkedWaits())
+        waiter.byRhythm.byHost.add(addToHost(waiter, span.sinceUs, timeUs));
+    extend(waiter.jointWaits, span, timeUs);
 }
 
 void KeyTally::noteFreePeriod(qint64 sinceUs, qint64 untilUs) { keepLatestSample(m_freePeriods, { sinceUs, untilUs }); }
@@ -200,9 +272,12 @@ void KeyTally::noteFreePeriod(qint64 sinceUs, qint64 untilUs) { keepLatestSample
 void KeyTally::clearWaits()
 {
     for (auto& [id, waiter] : m_clients) {
-        waiter.sums.waits = waiter.retried = waiter.withNewTokens = waiter.jointWaits = {};
+        waiter.sums.waits = {};
+        waiter.clearUndecidedWaits();
         waiter.hasRhythmWaits = false;
     }
+    m_pools.clear();
+    m_poolBytes = 0;
     m_abandonedWaits.clear();
     m_freeWhileWaitingUs = 0;
 }
@@ -211,21 +286,37 @@ PeriodSum KeyTally::waits() const
 {
     PeriodSum all;
     for (const auto& [id, waiter] : m_clients)
-        all.add(waiter.waits().first);
+        all.add(waiter.waits(poolOf(waiter)).first);
     return all;
+}
+
+/// Lockscope is a client of a lock only if it has acquired that lock. An earlier hold that it ended was another's.
+void KeyTally::dropLockscopeAsBystander()
+{
+    PeriodSum earlierHolds;
+    for (auto& [id, own] : m_clients) {
+        if (!own.peer || own.standsForHost || own.sums.holds.count() > 0 || !isLockscopePeer(*own.peer))
+            continue;
+        earlierHolds.add(own.sums.earlierHolds);
+        own = {};
+    }
+    if (earlierHolds.count > 0)
+        client(0).sums.earlierHolds.add(earlierHolds);
 }
 
 void KeyTally::settle()
 {
     estimateAbandonedWaits();
+    dropLockscopeAsBystander();
 
     double pausesUs = 0;
     qint64 polledUs = 0;
     qint64 sleptUs = 0;
     for (auto& [id, waiter] : m_clients) {
-        const qint64 presentUs = waiter.sums.waits.totalUs;
-        std::tie(waiter.sums.waits, waiter.sums.bound) = waiter.waits();
-        waiter.retried = waiter.withNewTokens = waiter.jointWaits = {};
+        const HostPool* pool = poolOf(waiter);
+        const qint64 presentUs = waiter.sums.waits.totalUs + waiter.byReading.counted(pool != nullptr).totalUs;
+        std::tie(waiter.sums.waits, waiter.sums.bound) = waiter.waits(pool);
+        waiter.clearUndecidedWaits();
 
         const qint64 ownUs = std::max<qint64>(waiter.sums.waits.totalUs - presentUs, 0);
         pausesUs += double(ownUs) * double(waiter.habit.pauseUs());
@@ -238,7 +329,7 @@ void KeyTally::settle()
 size_t KeyTally::approximateBytes() const
 {
     // A client keeps one connection alive that the peer table would otherwise drop.
-    return m_clients.size() * (sizeof(TalliedClient) + sizeof(TracePeer) / 2) + m_holdBytes
+    return m_clients.size() * (sizeof(TalliedClient) + sizeof(TracePeer) / 2) + m_holdBytes + m_poolBytes
         + m_holdLog.approximateBytes() + connections().approximateBytes() + m_freePeriods.capacity() * sizeof(Period)
         + m_abandonedWaits.capacity() * sizeof(AbandonedWait);
 }

@@ -4,6 +4,7 @@
 #include "trace/sums/clientsums.h"
 #include "trace/sums/holdlog.h"
 #include "trace/sums/holdsequence.h"
+#include "trace/sums/hostpool.h"
 #include "trace/sums/retryhabit.h"
 
 #include <algorithm>
@@ -29,10 +30,21 @@ struct WaitSpan {
 
 /// What shows that a client waits.
 enum class WaitProof : quint8 {
-    Presence, ///< it blocks, is subscribed, or does nothing but read the key
+    Presence, ///< it blocks or is subscribed
     Token, ///< it returns with a token that identifies its request or its thread
+    Holder, ///< it returns with a token that names a host or a process; threads that share the token count as one
+    // The following link the attempts only by their connection, which may be one of a pool.
+    Reading, ///< it does nothing but read the key
     Rhythm, ///< its connection returns; threads that share the connection count as one
     NewTokens, ///< the same, with a unique token that it has not offered before
+};
+
+/// Waits that only a connection links, counted in both ways until it is known whether the connections are a pool.
+struct UnlinkedWaits {
+    PeriodSum byConnection;
+    PeriodSum byHost; ///< see HostPool::add()
+
+    [[nodiscard]] const PeriodSum& counted(bool mayBePool) const { return mayBePool ? byHost : byConnection; }
 };
 
 /// The sums of one client on one key, with the evidence that decides at the end which of its waits count.
@@ -44,8 +56,9 @@ struct TalliedClient {
     QString process;
     bool standsForHost = false; ///< the host has more names than the tally has room for
     PeriodSum retried; ///< no waits if the client turns out to skip its turn
-    PeriodSum
-        withNewTokens; ///< the same; nor if it turns out to repeat its tokens, so that these were several requests
+    UnlinkedWaits byReading;
+    UnlinkedWaits byRhythm; ///< like `retried`
+    UnlinkedWaits withNewTokens; ///< the same; nor if it turns out to repeat its tokens, as for several requests
     bool hasRhythmWaits = false;
 
     // Threads without tokens move between the connections of a pool. Taken together, they are at least one waiter.
@@ -54,8 +67,11 @@ struct TalliedClient {
     PeriodSum jointWaits;
 
     [[nodiscard]] bool skipsTurns() const;
-    /// The waits that count, and their bound.
-    [[nodiscard]] std::pair<PeriodSum, WaitBound> waits() const;
+    [[nodiscard]] bool hasLinkedWaits() const { return sums.waits.count + retried.count > 0; }
+    /// The waits that count, and their bound. `pool` is null unless the connections of its host may be a pool.
+    [[nodiscard]] std::pair<PeriodSum, WaitBound> waits(const HostPool* pool) const;
+    /// Drops all waits but those in `sums`.
+    void clearUndecidedWaits();
 };
 
 /// Adds up the holds, waits and refusals of one key by client. Memory use is bounded. A value; not thread-safe.
@@ -82,6 +98,10 @@ public:
     /// A refusal, and an acquisition, of a client whose token does not tell its threads apart.
     void addJointRefusal(quint64 id, const TracePeer& peer, qint64 timeUs);
     void endJointWait(quint64 id, const TracePeer& peer, qint64 timeUs);
+    /// See HostPool.
+    void noteLook(const TracePeer& peer, qint64 timeUs);
+    void noteAcquisition(const TracePeer& peer, qint64 timeUs);
+    void noteRelease(const TracePeer& peer, bool isByAcquirer);
     /// The lock was free in this period. Call this before the waits that end with it.
     void noteFreePeriod(qint64 sinceUs, qint64 untilUs);
     void clearWaits();
@@ -111,10 +131,14 @@ private:
         qint64 mostUs = 0;
     };
 
+    [[nodiscard]] const HostPool* poolOf(const TalliedClient& waiter) const;
+    [[nodiscard]] PeriodSum addToHost(const TalliedClient& waiter, qint64 sinceUs, qint64 untilUs);
+    void dropLockscopeAsBystander();
     void estimateAbandonedWaits();
     void extend(PeriodSum& sum, WaitSpan& span, qint64 untilUs);
 
     std::map<quint64, TalliedClient> m_clients;
+    std::map<quint64, HostPool> m_pools; // by TracePeer::host
     HoldLog::OfKey m_holdLog;
     HoldSequence m_sequence;
     std::vector<Period> m_freePeriods; // the latest, as far as no wait has covered them
@@ -125,6 +149,7 @@ private:
     qint64 m_freeWhileWaitingUs = 0;
     qint64 m_retryPauseUs = 0;
     size_t m_holdBytes = 0;
+    size_t m_poolBytes = 0;
     bool m_hasAbandonedWaits = false;
 };
 

@@ -22,7 +22,7 @@ void noteEndOfReading(TracedWait& poll, const LockEffect& effect, KeyTally& tall
 {
     const bool hasAsked = tally.client(poll.clientId).habit.writtenUs() > poll.freeUs;
     if (!hasAsked && hasProceeded(poll, effect.timeUs)) {
-        tally.addWait(poll.clientId, WaitProof::Presence, poll.span, poll.freeUs);
+        tally.addWait(poll.clientId, WaitProof::Reading, poll.span, poll.freeUs);
     } else if (!hasAsked) {
         poll.hasLeftFreeKey = true;
         poll.ignoredChances += poll.endedReads > 0 && poll.workCount == effect.peer()->workCount ? 1 : 0;
@@ -55,6 +55,8 @@ void KeyPolls::note(const LockEffect& effect, bool isHeld, WaitMeter& meter)
         if (poll.attempts > 0 && poll.lastUs == effect.timeUs)
             return;
         poll.streak = 0;
+        if (!poll.isObserver)
+            tally.noteLook(*peer, effect.timeUs);
         poll.addAttempt(effect, false, meter.generation());
         if (poll.attempts > 1)
             poll.span.noteRetry(effect.timeUs);
@@ -174,9 +176,9 @@ void KeyPolls::addOpenWaits(KeyTally& tally, qint64 nowUs, const std::unordered_
             // A client that has let earlier holds pass without an attempt may only be watching them.
             if (poll.attemptsOnHold < poll.attempts)
                 span = WaitSpan::from(poll.lastUs - (poll.attemptsOnHold - 1) * poll.intervalUs());
-            tally.addWait(poll.clientId, WaitProof::Presence, span, nowUs);
+            tally.addWait(poll.clientId, WaitProof::Reading, span, nowUs);
         } else if (hasProceeded(poll, nowUs)) {
-            tally.addWait(poll.clientId, WaitProof::Presence, span, poll.freeUs);
+            tally.addWait(poll.clientId, WaitProof::Reading, span, poll.freeUs);
         }
     }
 }

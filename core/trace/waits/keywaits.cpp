@@ -107,6 +107,9 @@ KeyWaits::Failure KeyWaits::noteFailure(
     wait.clientId = trail.clientId = tally().admit(peer);
     TalliedClient& client = tally().client(wait.clientId);
 
+    if (token.owner == 0)
+        tally().noteLook(*peer, nowUs);
+
     const bool isSameRequest = token.isDistinct && trail.count > 0;
     if (isSameRequest && wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer)
         peer->isShared = true;

@@ -11,6 +11,10 @@ WaitProof proofOfRetries(const TracedWait& wait)
 {
     if (wait.token.owner != 0)
         return WaitProof::Token;
+
+    const bool namesHolder = wait.token.isDistinct && !wait.token.isUnique && !wait.token.isSecond;
+    if (namesHolder && (wait.repeatsToken || wait.attempts == 1))
+        return WaitProof::Holder;
     return wait.token.isUnique && wait.token.isGenerated ? WaitProof::NewTokens : WaitProof::Rhythm;
 }
 
@@ -152,6 +156,7 @@ void WaitMeter::countAcquisition(
     // A throttle is never released, and refuses requests that do not wait.
     if (token.linksNoAttempts() && m_releasedUs != 0)
         m_tally.endJointWait(clientId, *peer, nowUs);
+    m_tally.noteAcquisition(*peer, nowUs);
     habit.noteAcquisition(traceAskerId(peer, token), token, nowUs);
 }
 

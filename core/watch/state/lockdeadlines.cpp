@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockdeadlines.h"
 
+#include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 
 #include <algorithm>
@@ -65,6 +66,15 @@ SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime si
 microseconds uncertaintyOf(const LockStore::Slot& slot, SteadyTime now)
 {
     return microseconds(slot.uncertaintyUs) + duration_cast<microseconds>(now - slot.verifiedAt) / driftDivisor;
+}
+
+/// Only a keyspace notification shows that a key was deleted before the same token was written again.
+bool renewalMayBeHandover(const LockRecord& record, const ChangeHints& hints)
+{
+    const bool isNotified = hints.verbsHeard || (hints.byEvent && !hints.touched);
+    if (record.type != KeyType::String || !record.hasToken || (isNotified && record.state != LockState::Stale))
+        return false;
+    return !identifiesHold(tokenScopeOf(record.token, record.type, record.family));
 }
 
 } // namespace
@@ -211,7 +221,9 @@ void LockDeadlines::compare(LockStore::Slot& slot, const LeaseEnd& fresh, const 
 
 void LockDeadlines::prolong(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
 {
-    ++m_store->edit(slot).renewals;
+    LockRecord& record = m_store->edit(slot);
+    ++record.renewals;
+    record.mayHideHandovers = record.mayHideHandovers || renewalMayBeHandover(record, hints);
     m_store->touch(slot);
     m_renewals.noteRenewal(slot, fresh, hints, now);
     set(slot, fresh);

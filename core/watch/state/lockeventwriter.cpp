@@ -16,7 +16,7 @@ HoldSummary endedHoldOf(const LockRecord& record, const HoldTiming& timing, Stea
 {
     const SteadyTime end = std::min(timing.until, record.deadline);
     HoldSummary hold = HoldSummary::of(record, end);
-    hold.isAmbiguous = timing.isAmbiguous || record.isAcquiredAtEarliest;
+    hold.isAmbiguous = timing.isAmbiguous || record.isAcquiredAtEarliest || record.mayHideHandovers;
     hold.endLagMs = holdEndLagMs(end, now);
 
     // The key of a shared lock outlives its holders, so the hold that ends is that of the oldest remaining holder.
@@ -90,6 +90,17 @@ void LockEventWriter::addEnding(const LockRecord& record, const HoldEnding& endi
         event.previousToken = previous->hasToken ? previous->token : QByteArray();
         event.hasPreviousToken = previous->hasToken;
     }
+    m_table.events->push(std::move(event));
+}
+
+void LockEventWriter::addFieldEnding(
+    const LockRecord& field, const HoldEnding& ending, SteadyTime readAt, LockEventSource source)
+{
+    if (!m_isOn)
+        return;
+    LockEvent event = endingOf(field, ending, source);
+    event.hold = endedHoldOf(field, { readAt, true }, m_clock.now());
+    event.isOfField = true;
     m_table.events->push(std::move(event));
 }
 

@@ -25,6 +25,8 @@ public:
     /// `previous`: if `record` already describes the next holder, the hold that ended.
     void addEnding(const LockRecord& record, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source,
         const LockRecord* previous = nullptr);
+    /// The ending of a hash field, which `field` describes, in a key that remains.
+    void addFieldEnding(const LockRecord& field, const HoldEnding& ending, SteadyTime readAt, LockEventSource source);
     /// An acquisition and an ending for each hold. Does nothing while the key is in the table.
     void addUnread(WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
     /// `sinceMs`: wall clock.

@@ -9,6 +9,7 @@
 #include "families/model/valuekind.h"
 #include "families/publictoken.h"
 #include "families/separatelocks.h"
+#include "watch/state/endedfields.h"
 #include "watch/state/lockannotations.h"
 
 #include <algorithm>
@@ -480,6 +481,7 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look, const std:
     record.extras.set(&LockExtras::job, look.reading.job);
     record.extras.set(&LockExtras::owner, publicOwnerText(record, hints));
     record.renewals = 0;
+    record.mayHideHandovers = false;
 
     record.firstSeen = earlier ? earlier->firstSeen : look.reading.receivedAt;
     const qint64 firstSeenMs
@@ -632,6 +634,26 @@ void LockTracker::reportHandovers(
     }
 }
 
+/// Returns the tokens of `handedOver` whose previous hold has not expired, and so has no event yet.
+/// `isLockEnding`: another event reports the ending of the record's own field.
+QByteArrayList LockTracker::reportEndedFields(
+    const LockStore::Slot& slot, const LockLook& look, QByteArrayList handedOver, bool isLockEnding)
+{
+    if (slot.record().type != KeyType::Hash || !slot.record().extras->holders)
+        return handedOver;
+
+    const SteadyTime readAt = look.reading.receivedAt;
+    for (const EndedField& field : endedFieldsOf(slot, withoutHolders(look.lock, handedOver), readAt)) {
+        const QByteArray& token = field.hold.token;
+        const bool isHandover = field.ending.kind != LockEventKind::Expired && handedOver.contains(token);
+        if (isHandover || (isLockEnding && token == slot.record().token))
+            continue;
+        handedOver.removeOne(token);
+        m_events.addFieldEnding(field.hold, field.ending, readAt, eventSourceOf(look.hints));
+    }
+    return handedOver;
+}
+
 void LockTracker::noteHashLock(QByteArrayView key, FamilyId family)
 {
     m_watched.events->noteMissed(2 * quint64(nameForms().noteHashLock(key, family)));
@@ -649,6 +671,7 @@ void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
 
 void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver)
 {
+    const QByteArrayList unreported = reportEndedFields(slot, look, handedOver, false);
     LockRecord& record = m_store.edit(slot);
     const std::optional<LockRecord> before = handedOver.isEmpty() ? std::nullopt : std::optional(record);
     const QByteArray tokenBefore = record.token;
@@ -670,7 +693,7 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, c
     if (before || (changed && registry().family(record.family).hasOwnerFields()))
         dateByOldestHolder(record);
     if (before)
-        reportHandovers(*before, record, look, handedOver);
+        reportHandovers(*before, record, look, unreported);
     if (changed || typeChanged || familyBefore != record.family)
         m_store.touch(slot);
 }
@@ -691,6 +714,8 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look, cons
         insert(look);
         return;
     }
+    const bool isOwnFieldOver = endsBesideOtherFields(slot, look.lock, look.reading.receivedAt);
+    QByteArrayList unreported = reportEndedFields(slot, look, handedOver, !isOwnFieldOver);
     const LockRecord previous = slot.record();
     if (m_options.keepDeadlines)
         m_reviewer.noteEnding(slot.record(), ending, timing.until);
@@ -708,9 +733,9 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look, cons
     m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
-    m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
+    if (!isOwnFieldOver)
+        m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
 
-    QByteArrayList unreported = handedOver;
     unreported.removeOne(previous.token);
     reportHandovers(previous, slot.record(), look, unreported);
 }
@@ -821,6 +846,13 @@ void LockTracker::remove(
     const FamilyId family = record.family;
     const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
     m_endings.noteEnding(ending, m_clock.now());
+    if (ending.kind == LockEventKind::Expired || ending.kind == LockEventKind::Released) {
+        // The key's own event stands for its first field, and for those that were deleted with it.
+        for (const EndedField& field : endedFieldsOf(slot, {}, m_clock.now())) {
+            if (field.ending.kind == LockEventKind::Expired && field.hold.token != record.token)
+                m_events.addFieldEnding(field.hold, field.ending, m_clock.now(), source);
+        }
+    }
     m_events.addEnding(record, ending, timing, source);
     if (m_options.keepEvents && verdictAt(record.confidence) == Verdict::Lock)
         m_endings.announced().rememberName(key, family);

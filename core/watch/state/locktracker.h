@@ -185,6 +185,8 @@ private:
     void renewValue(LockStore::Slot& slot, const LockLook& look);
     void changeHolder(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    QByteArrayList reportEndedFields(
+        const LockStore::Slot& slot, const LockLook& look, QByteArrayList handedOver, bool isLockEnding);
     void reportHandovers(
         const LockRecord& before, const LockRecord& after, const LockLook& look, const QByteArrayList& tokens);
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);

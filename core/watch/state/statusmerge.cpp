@@ -3,6 +3,7 @@
 
 #include "watch/scanning/keycounter.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace lockscope {
@@ -91,8 +92,8 @@ void addScan(ScanSource& total, const ScanSource& part)
         total = part;
 }
 
-/// The masters of a cluster or a group have databases of the same numbers.
-void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
+/// `hasOtherKeys`: no key of `part` is in `total`. The places of one server, and the masters of a group, have the same.
+void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part, bool hasOtherKeys)
 {
     for (qsizetype i = 0; i < part.size(); ++i) {
         const DatabaseKeys& found = part.at(i);
@@ -103,7 +104,7 @@ void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
         if (known == total.end())
             total.append(found);
         else
-            known->keys = std::max(known->keys, found.keys);
+            known->keys = hasOtherKeys ? known->keys + found.keys : std::max(known->keys, found.keys);
     }
 }
 
@@ -119,7 +120,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;
     total.unreadableKeys = (total.unreadableKeys + part.unreadableKeys).mid(0, KeyCounter::mostNames);
-    addDatabases(total.elsewhere, part.elsewhere);
+    addDatabases(total.elsewhere, part.elsewhere, false);
     for (const qint32 database : part.databasesLeftOut) {
         if (!total.databasesLeftOut.contains(database))
             total.databasesLeftOut.append(database);
@@ -203,6 +204,15 @@ void mergeStatus(WatchStatus& total, const QList<WatchStatus>& parts)
     sum.commandsPerSecond = total.commandsPerSecond;
     sum.bytesPerSecond = total.bytesPerSecond;
     total = std::move(sum);
+}
+
+QList<DatabaseKeys> otherDatabasesOfCluster(const QList<WatchStatus>& masters)
+{
+    QList<DatabaseKeys> total;
+    for (const WatchStatus& master : masters)
+        addDatabases(total, master.elsewhere, true);
+    std::sort(total.begin(), total.end(), [](const auto& a, const auto& b) { return a.database < b.database; });
+    return total;
 }
 
 NodeStatus nodeStatusOf(const WatchStatus& status, const QString& name)

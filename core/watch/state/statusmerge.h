@@ -10,6 +10,9 @@ namespace lockscope {
 /// `total`.
 void mergeStatus(WatchStatus& total, const QList<WatchStatus>& parts);
 
+/// WatchStatus::elsewhere of a cluster. Its masters have different keys, whereas mergeStatus() takes them for copies.
+[[nodiscard]] QList<DatabaseKeys> otherDatabasesOfCluster(const QList<WatchStatus>& masters);
+
 /// What of it belongs to one node.
 [[nodiscard]] NodeStatus nodeStatusOf(const WatchStatus& status, const QString& name);
 

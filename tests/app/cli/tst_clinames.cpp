@@ -27,6 +27,7 @@ class CliNamesTest : public QObject {
 private Q_SLOTS:
     void historyTakesAKeyAPatternOrAName();
     void listAndShowNameSimilarKeys();
+    void aReleasedKeyIsNotSimilarToItself();
     void diagnoseReportsTheMatchesAndTheRest();
     void diagnoseTellsTheStoryOfAKeyThatAppears();
     void aMatchOnALostServerShowsWhenItWasHeld();
@@ -218,6 +219,18 @@ void CliNamesTest::aProvenOverlapIsRemembered()
     recorder->terminate();
     std::ignore = CliFixture::finish(*recorder);
     QVERIFY2(incidents.contains("Lease too short") && incidents.contains("<- overlap of"), incidents.constData());
+}
+
+void CliNamesTest::aReleasedKeyIsNotSimilarToItself()
+{
+    TraceFixture fixture(cliPath());
+    fixture.client.run({ "SET", "lock:order:100", "web-3:4242", "EX", "600" });
+    fixture.client.run({ "SET", "old:lock:order:100", "web-3:4242", "EX", "600" });
+    QCOMPARE(runNameCommand(fixture, QStringLiteral("record --duration 2s")).status, 0);
+    fixture.client.run({ "DEL", "lock:order:100" });
+
+    const QByteArray hint = runNameCommand(fixture, QStringLiteral("show lock:order:100")).err;
+    QVERIFY2(hint.contains("   old:lock:order:100") && !hint.contains("   lock:order:100"), hint.constData());
 }
 
 QTEST_GUILESS_MAIN(CliNamesTest)

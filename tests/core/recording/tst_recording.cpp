@@ -93,6 +93,9 @@ private Q_SLOTS:
     void aFollowerKnowsWhatAReaderDoes();
     void severalAtOnceAreToldWhereOneMayHold();
     void anotherMasterIsATakeover();
+    void onlyANewMasterIsATakeover_data();
+    void onlyANewMasterIsATakeover();
+    void theEndingOfAFieldLeavesItsKey();
     void nothingIsMissingAtTheEndOfASegment();
     void whoeverReadsCanBeStopped();
     void aFileOfVersionOneOpens();
@@ -189,7 +192,7 @@ void RecordingTest::happens(LockEventKind kind, const LockRecord& record, const 
     event.hasPreviousToken = !previous.isEmpty();
     event.previousToken = previous;
     delta.events.push_back(event);
-    if (endsLock(kind))
+    if (endsLock(event))
         delta.removed.push_back(record.id);
     else
         delta.changed.push_back(record);
@@ -1415,6 +1418,91 @@ void RecordingTest::troublesAreMarkedInTheRecording()
     HistoryQuery later;
     later.sinceMs = history().troubles.droppedAtMs + 1;
     QCOMPARE(history(later).troubles.droppedAtMs, 0);
+}
+
+void RecordingTest::onlyANewMasterIsATakeover_data()
+{
+    // Each status has a letter for each master. `b>abc`: the recorder has followed the address of b.
+    QTest::addColumn<QString>("statuses");
+    QTest::addColumn<QString>("takeovers");
+    QTest::newRow("a master as the seed") << "b b>abc"
+                                          << "";
+    QTest::newRow("a replica as the seed") << "r r>abc"
+                                           << "";
+    QTest::newRow("a Sentinel as the seed") << "s s>a"
+                                            << "";
+    QTest::newRow("a restart at the seed") << "r r>abc r r>cab"
+                                           << "";
+    QTest::newRow("a further master") << "abc abcd"
+                                      << "";
+    QTest::newRow("a failover after the seed") << "b b>abc b>axc"
+                                               << "bx";
+    QTest::newRow("the seed is promoted") << "r r>abc r>rbc"
+                                          << "ar";
+    QTest::newRow("there and back") << "s s>a s>b s>a"
+                                    << "ab ba";
+    QTest::newRow("two at once") << "abc xby"
+                                 << "ax cy";
+    QTest::newRow("a failover during a restart") << "b b>abc b b>bcx"
+                                                 << "ax";
+}
+
+void RecordingTest::onlyANewMasterIsATakeover()
+{
+    QFETCH(const QString, statuses);
+    QFETCH(const QString, takeovers);
+    for (const QStringList all = statuses.split(u' '); const QString& status : all) {
+        LockDelta delta;
+        delta.status.followedFrom = status.contains(u'>') ? status.left(1) : QString();
+        for (const QString names = status.section(u'>', -1); const QChar name : names)
+            delta.status.nodes.emplace_back().name = name;
+        m_clock.advance(1s);
+        write(delta);
+    }
+    end();
+
+    QStringList found;
+    for (const LockHistory all = history(); const RecordedTakeover& takeover : all.takeovers)
+        found += takeover.from + takeover.to;
+    QCOMPARE(found.join(u' '), takeovers);
+}
+
+void RecordingTest::theEndingOfAFieldLeavesItsKey()
+{
+    LockRecord record = lock("locks", "a");
+    record.type = KeyType::Hash;
+    record.mode = LockMode::Semaphore;
+    const auto setFields = [&record](std::vector<LockHolder> fields) {
+        record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(std::move(fields)));
+    };
+    setFields({ { "a", 60'000 }, { "b", 60'000 } });
+    happens(LockEventKind::Found, record);
+
+    // The event decides, although the recorded deadline has not passed.
+    m_clock.advance(1s);
+    setFields({ { "a", 59'000 } });
+    LockDelta delta;
+    LockEvent& expiry = delta.events.emplace_back();
+    expiry.atMs = wallMs();
+    expiry.kind = LockEventKind::Expired;
+    expiry.id = record.id;
+    expiry.key = record.key;
+    expiry.family = record.family;
+    expiry.token = "b";
+    expiry.hasToken = expiry.isOfField = true;
+    delta.changed.push_back(record);
+    write(delta);
+    m_clock.advance(1s);
+    happens(LockEventKind::Released, record);
+    end();
+
+    const LockHistory all = history();
+    QCOMPARE(all.intervals.size(), size_t(2));
+    for (const HeldInterval& held : all.intervals) {
+        const bool isExpired = held.holder == tokenPrintOf("b");
+        QCOMPARE(held.ended, isExpired ? HoldEnd::Expired : HoldEnd::Released);
+        QCOMPARE(held.untilMs - held.fromMs, isExpired ? 1000 : 2000);
+    }
 }
 
 QTEST_GUILESS_MAIN(RecordingTest)

@@ -36,6 +36,9 @@ enum class AskingStyle : quint8 {
     Thread
 };
 
+/// Which of its connections a pool hands out for a command.
+enum class PoolOrder : quint8 { Random, InTurn, InTurnForEachHold };
+
 /// A thread that keeps asking for a lock. Times are ms.
 struct AskingThread {
     int host = 1;
@@ -50,6 +53,7 @@ struct AskingThread {
     int askedMs = -1; ///< of its first refusal; -1 if it does not wait
     bool isHolding = false;
     QByteArray token {};
+    QByteArray client {}; ///< of its latest command
 };
 
 /// Runs threads in virtual time, and knows what a trace should measure.
@@ -58,6 +62,8 @@ public:
     Contended capture;
     QList<AskingThread> threads;
     bool sharesConnections = false; ///< each host has one
+    int poolSize = 0; ///< of each host; 0: there are no pools
+    PoolOrder poolOrder = PoolOrder::Random;
     ContentionFigures truth;
 
     void run(int durationMs)
@@ -85,7 +91,9 @@ private:
     /// Returns the time until the thread's next step.
     int step(AskingThread& thread, int number, int nowMs, int jitterPercent)
     {
-        const QByteArray client = Contended::client(thread.host, sharesConnections ? 1 : number + 1);
+        if (!thread.isHolding || poolOrder != PoolOrder::InTurnForEachHold)
+            thread.client = connectionOf(thread.host, number);
+        const QByteArray client = thread.client;
         if (std::exchange(thread.isHolding, false)) {
             m_held.removeOne(thread.key);
             release(thread, client);
@@ -111,6 +119,14 @@ private:
         thread.isHolding = true;
         m_held += thread.key;
         return thread.holdMs;
+    }
+
+    QByteArray connectionOf(int host, int number)
+    {
+        if (poolSize == 0)
+            return Contended::client(host, sharesConnections ? 1 : number + 1);
+        const int turn = poolOrder == PoolOrder::Random ? m_poolRandom.bounded(poolSize) : m_poolTurns[host]++;
+        return Contended::client(host, 1 + turn % poolSize);
     }
 
     QByteArray tokenOf(const AskingThread& thread, int number)
@@ -149,8 +165,9 @@ private:
         }.value(thread.style);
         if (!look.isEmpty())
             capture.command(client, { look, key });
+        const bool movesOn = isFree && !look.isEmpty() && poolSize > 0 && poolOrder != PoolOrder::InTurnForEachHold;
         if (isFree || look.isEmpty())
-            return capture.setNx(client, key, thread.token, 60'000);
+            return capture.setNx(movesOn ? connectionOf(thread.host, 0) : client, key, thread.token, 60'000);
 
         if (thread.style == AskingStyle::BusyGetFirst) {
             capture.command(client, { "GET", "cache:item" });
@@ -174,6 +191,8 @@ private:
     }
 
     QByteArrayList m_held;
+    QRandomGenerator m_poolRandom { 11 };
+    QHash<int, int> m_poolTurns; // by host
     int m_tokens = 0;
     int m_index = 0;
 };
@@ -234,6 +253,12 @@ private Q_SLOTS:
     void serversAreAddedUp();
     void dataIsNoLockWhateverTheTokens();
     void aLookupIsNoFailedRelease();
+    void connectionsOfAPoolAddNoWaitingTime_data();
+    void connectionsOfAPoolAddNoWaitingTime();
+    void aPoolAtAStuckLockIsOneWaiter();
+    void distinctTokensCountOnAPool();
+    void lockscopeIsNoClientOfAnothersHold();
+    void lockscopeIsAClientOfWhatItAcquires();
 };
 
 void ContentionTest::waitsAreMeasuredWhateverTheCommands_data()
@@ -934,6 +959,118 @@ void ContentionTest::aLookupIsNoFailedRelease()
         }
         QCOMPARE(capture.findings(TraceFinding::Kind::FailedRelease).size(), coolsDown ? 0 : 1);
     }
+}
+
+void ContentionTest::connectionsOfAPoolAddNoWaitingTime_data()
+{
+    QTest::addColumn<int>("style");
+    QTest::addColumn<int>("order");
+    QTest::addColumn<int>("size");
+    for (const AskingStyle style : { AskingStyle::ExistsFirst, AskingStyle::GetFirst, AskingStyle::Flag,
+             AskingStyle::NewToken, AskingStyle::ScriptRead, AskingStyle::Time }) {
+        for (const PoolOrder order : { PoolOrder::Random, PoolOrder::InTurn, PoolOrder::InTurnForEachHold }) {
+            for (const int size : { 2, 4, 8 })
+                QTest::addRow("style %d, order %d, size %d", int(style), int(order), size)
+                    << int(style) << int(order) << size;
+        }
+    }
+}
+
+void ContentionTest::connectionsOfAPoolAddNoWaitingTime()
+{
+    QFETCH(const int, style);
+    QFETCH(const int, order);
+    QFETCH(const int, size);
+    for (const int holdMs : { 70, 300 }) {
+        ContendedStage stage;
+        stage.poolSize = size;
+        stage.poolOrder = PoolOrder(order);
+        for (int i = 0; i < 6; ++i) {
+            stage.threads.append({ .host = 1 + i % 3,
+                .holdMs = holdMs,
+                .restMs = 5 * holdMs,
+                .style = AskingStyle(style),
+                .jitterPercent = 45 });
+        }
+        stage.run(8000);
+
+        const ContentionFigures measured = contendedGroupOf(stage.capture).figures;
+        QCOMPARE_LE(measured.waitedMs, stage.truth.waitedMs);
+        QCOMPARE(measured.bound, WaitBound::AtLeast);
+    }
+}
+
+void ContentionTest::aPoolAtAStuckLockIsOneWaiter()
+{
+    for (const AskingStyle style : { AskingStyle::Flag, AskingStyle::NewToken, AskingStyle::ExistsFirst }) {
+        ContendedStage stage;
+        stage.poolSize = 4;
+        stage.poolOrder = PoolOrder::InTurn;
+        stage.threads = { { .host = 1, .holdMs = 60'000, .restMs = 0 }, { .host = 2, .restMs = 50, .style = style } };
+        stage.run(5000);
+
+        const ContentionFigures measured = contendedGroupOf(stage.capture).figures;
+        QCOMPARE(measured.bound, WaitBound::AtLeast);
+        QVERIFY(isWithinPercent(measured.waitedMs, stage.truth.waitedMs, 5));
+        QCOMPARE_LE(measured.waitedMs, stage.truth.waitedMs + 1);
+    }
+}
+
+void ContentionTest::distinctTokensCountOnAPool()
+{
+    for (const AskingStyle style : { AskingStyle::Token, AskingStyle::Thread }) {
+        ContendedStage stage;
+        stage.poolSize = 4;
+        for (int i = 0; i < 6; ++i)
+            stage.threads.append({ .holdMs = 80, .style = style });
+        stage.run(8000);
+
+        const ContentionFigures measured = contendedGroupOf(stage.capture).figures;
+        QCOMPARE_GT(stage.truth.waitedMs, 16'000); // more than one waiter can explain
+        QVERIFY(isWithinPercent(measured.waitedMs, stage.truth.waitedMs, 10));
+        QCOMPARE(measured.bound, WaitBound::Exact);
+    }
+}
+
+void ContentionTest::lockscopeIsNoClientOfAnothersHold()
+{
+    const QByteArray own = Contended::client(1, 9);
+    for (const QByteArray& token : { Contended::token(1), QByteArray("web-1:4103:" + Contended::token(1).left(32)) }) {
+        for (const bool extends : { false, true }) {
+            Contended capture;
+            capture.command(own, { "CLIENT", "SETNAME", "lockscope-operations" });
+            for (int step = 0; step < 5; ++step, capture.wait(100)) {
+                capture.setNx(Contended::client(2), contendedKey, Contended::token(2));
+                capture.setNx(own, contendedKey, Contended::token(3));
+            }
+            if (extends)
+                capture.extend(own, contendedKey, token);
+            else
+                capture.release(own, contendedKey, token);
+
+            const ContentionGroup group = contendedGroupOf(capture);
+            QCOMPARE(group.clients.size(), 1);
+            QCOMPARE(group.clients.constFirst().who.address, Contended::client(2));
+            QCOMPARE(group.figures.waitedMs, group.clients.constFirst().figures.waitedMs);
+            QCOMPARE_GE(group.figures.earlierHeldMs, 500);
+        }
+    }
+}
+
+void ContentionTest::lockscopeIsAClientOfWhatItAcquires()
+{
+    const QByteArray own = Contended::client(1, 9);
+    Contended capture;
+    capture.command(own, { "CLIENT", "SETNAME", "lockscope-operations" });
+    capture.acquire(own, contendedKey, Contended::token(1));
+    for (int step = 0; step < 5; ++step, capture.wait(100))
+        capture.setNx(Contended::client(2), contendedKey, Contended::token(2));
+
+    const ContentionGroup group = contendedGroupOf(capture);
+    const auto isOwn = [](const ContentionClient& client) {
+        return client.who.name == "lockscope-operations" && client.figures.holds == 1;
+    };
+    QCOMPARE(std::ranges::count_if(group.clients, isOwn), 1);
 }
 
 QTEST_GUILESS_MAIN(ContentionTest)

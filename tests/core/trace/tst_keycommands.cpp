@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/evidence/holdsteps.h"
 #include "reports/activityreport.h"
 #include "support/awkwardbytes.h"
 #include "support/testseed.h"
@@ -136,6 +137,7 @@ private Q_SLOTS:
     void showsEachArgumentByItsRole_data();
     void showsEachArgumentByItsRole();
     void showsAReleaseWithTheWrongToken();
+    void aCommandHasTheOutcomeOfItsStep();
     void showsTheStepsOfAScript();
     void showsOnlyTheKeysThatAScriptUses();
     void hidesTokensAmongKeys();
@@ -668,6 +670,32 @@ void KeyCommandsTest::dropsTheLeastSuspectKeysFirst()
 }
 
 } // namespace lockscope
+
+void KeyCommandsTest::aCommandHasTheOutcomeOfItsStep()
+{
+    const QList<std::tuple<int, QByteArrayList, StepOutcome, CommandOutcome>> endings {
+        { 1, { "DEL", "lock:a" }, StepOutcome::Released, CommandOutcome::Released },
+        { 2, { "DEL", "lock:a" }, StepOutcome::Deleted, CommandOutcome::Deleted },
+        { 2, { "SETEX", "lock:a", "9", CommandCapture::token(2) }, StepOutcome::Overwrote, CommandOutcome::Overwrote },
+    };
+    for (const auto& [host, words, stepOutcome, outcome] : endings) {
+        CommandCapture capture("lock:a");
+        capture.read("lock:a");
+        capture.setNx(capture.client(1), "lock:a", capture.token(1));
+        capture.wait(500);
+        capture.command(capture.client(host), words);
+
+        const KeyActivity activity = capture.activity("lock:a");
+        const auto access
+            = std::ranges::find(activity.accesses, QString::fromLatin1(words.first()), &KeyAccess::command);
+        QVERIFY(access != activity.accesses.end());
+        QCOMPARE(access->countOf(outcome), 1);
+        QCOMPARE(activity.commands.constLast().outcome, outcome);
+
+        const QList<HoldStep> steps = activity.holds->current.steps + activity.holds->odd.steps;
+        QVERIFY(std::ranges::count(steps, stepOutcome, &HoldStep::outcome) > 0);
+    }
+}
 
 QTEST_GUILESS_MAIN(lockscope::KeyCommandsTest)
 #include "tst_keycommands.moc"

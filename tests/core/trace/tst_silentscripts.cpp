@@ -17,6 +17,7 @@ struct ScriptTraffic {
     QByteArray code {}; ///< of one error reply
     int errorSeconds = 10; ///< for how long the errors continue
     int rejectedSteps = 0;
+    QByteArrayList healthCheck {}; ///< a further call that runs no command
 };
 
 /// The messages of the blind spots about scripts. Also checks that the diagnosis has no problem.
@@ -31,6 +32,8 @@ QString scriptSpotsOf(const ScriptTraffic& traffic)
             capture.script(TracedCapture::client(call < traffic.silentCalls ? 1 : 9), { "probe" }, {}, {});
         for (int call = 0; call < traffic.workingCalls; ++call)
             capture.script(TracedCapture::client(1), { "probe" }, {}, { { "TIME" } });
+        if (!traffic.healthCheck.isEmpty())
+            capture.command(TracedCapture::client(2), traffic.healthCheck);
         if (second < traffic.errorSeconds) {
             counts.failedCalls += traffic.failedCalls;
             counts.rejectedSteps += traffic.rejectedSteps;
@@ -71,6 +74,8 @@ private Q_SLOTS:
     void workingScriptsDoNotHideThem();
     void hiddenScriptsAreNotSaidToFail();
     void errorsOfOtherCommandsDoNotCount();
+    void errorsOfARateLimiterDoNotCount();
+    void aRateLimiterDoesNotHideDeniedScripts();
     void aScriptThatIsLoadedIsNotStopped();
     void errorsOfLockscopeDoNotCount();
     void readsTheFailedCalls();
@@ -134,6 +139,30 @@ void SilentScriptsTest::readsTheFailedCalls()
     QCOMPARE(counts.failedCalls, 3);
     QCOMPARE(counts.rejectedSteps, 4);
     QCOMPARE(failedCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1\r\n").failedCalls, 0);
+}
+
+void SilentScriptsTest::errorsOfARateLimiterDoNotCount()
+{
+    for (const QByteArrayList& healthCheck : QList<QByteArrayList> { { "EVAL", "return 1", "0" },
+             { "EVAL", "return 1", "1", "probe" }, { "EVALSHA", QByteArray(40, 'c'), "0" } }) {
+        for (const int limited : { 1, 3, 5 }) {
+            QCOMPARE(
+                scriptSpotsOf({ .workingCalls = 5, .failedCalls = limited, .code = "ERR", .healthCheck = healthCheck }),
+                QString());
+        }
+    }
+
+    // A script with keys returns early, far more or far less often than the rate limiter refuses a request.
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 5, .failedCalls = 4, .code = "ERR" }), QString());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 4, .workingCalls = 5, .failedCalls = 1, .code = "ERR" }), QString());
+}
+
+void SilentScriptsTest::aRateLimiterDoesNotHideDeniedScripts()
+{
+    QVERIFY(saysBoth(
+        { .silentCalls = 1, .workingCalls = 5, .failedCalls = 4, .code = "ERR", .rejectedSteps = 1 }, "ERR +10"));
+    // More calls fail than have run a command.
+    QVERIFY(saysBoth({ .silentCalls = 2, .workingCalls = 3, .failedCalls = 5, .code = "ERR" }, "ERR +10"));
 }
 
 QTEST_GUILESS_MAIN(SilentScriptsTest)

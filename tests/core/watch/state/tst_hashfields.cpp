@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/expirytally.h"
 #include "families/fieldttl.h"
+#include "reports/lockmeter.h"
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
 #include "support/steppedclock.h"
@@ -88,6 +90,10 @@ private Q_SLOTS:
     void aKnownFieldThatVanishesEndsByItsOwnDeadline();
     void anUnknownFieldThatVanishesIsAnEndedHold();
     void aFieldThatAWaiterFindsExpiredHasExpired();
+    void aFieldEndsBesideOtherFields_data();
+    void aFieldEndsBesideOtherFields();
+    void fieldsThatExpireTogetherHaveAnEventEach();
+    void expiriesOfFieldsCountForMetricsAndAlerts();
 };
 
 void HashFieldsTest::onlyAnotherOwnerBeginsAHold_data()
@@ -283,6 +289,84 @@ void HashFieldsTest::aFieldThatAWaiterFindsExpiredHasExpired()
     QVERIFY(!fixture.mirror().kindsOf("locks").contains(LockEventKind::Released));
     for (const LockEvent& event : fixture.mirror().events())
         QCOMPARE_LE(event.ttlMs, 3000);
+}
+
+void HashFieldsTest::aFieldEndsBesideOtherFields_data()
+{
+    QTest::addColumn<QByteArray>("field");
+    QTest::addColumn<int>("afterMs");
+    QTest::addColumn<bool>("isAcquiredAgain");
+    QTest::addColumn<LockEventKind>("ending");
+    QTest::newRow("first field") << QByteArray("archive") << 4000 << false << LockEventKind::Expired;
+    QTest::newRow("last field") << QByteArray("invoices") << 4000 << false << LockEventKind::Expired;
+    QTest::newRow("acquired again") << QByteArray("invoices") << 4000 << true << LockEventKind::Expired;
+    QTest::newRow("before its deadline") << QByteArray("invoices") << 3900 << false << LockEventKind::Released;
+}
+
+void HashFieldsTest::aFieldEndsBesideOtherFields()
+{
+    QFETCH(const QByteArray, field);
+    QFETCH(const int, afterMs);
+    QFETCH(const bool, isAcquiredAgain);
+    QFETCH(const LockEventKind, ending);
+    WatchedHash hash;
+    const KeyElement other { "catalog", firstOwner };
+    hash.readAfter(0s, { other });
+    hash.readAfter(10s, { other, { field, secondOwner, 0, 4000 } });
+    QCOMPARE(hash.takeKinds(), Kinds { LockEventKind::Found });
+
+    std::vector<KeyElement> fields { other };
+    if (isAcquiredAgain)
+        fields.push_back({ field, thirdOwner, 0, 4000 });
+    hash.readAfter(Milliseconds(afterMs), fields);
+
+    const std::vector<LockEvent> events = hash.takeEvents();
+    QCOMPARE(events.size(), 1U);
+    QCOMPARE(events.front().kind, ending);
+    QCOMPARE(events.front().token, field);
+    QCOMPARE(events.front().hold.heldMs, afterMs);
+    QVERIFY(!endsLock(events.front()));
+    QCOMPARE(hash.age(), 10s + Milliseconds(afterMs));
+}
+
+void HashFieldsTest::fieldsThatExpireTogetherHaveAnEventEach()
+{
+    WatchedHash hash;
+    hash.readAfter(0s, { { "catalog", firstOwner, 0, 4000 }, { "invoices", secondOwner, 0, 4000 } });
+    hash.clock.advance(4s);
+    hash.verifier.handleEvent({ 0, hash.key, KeyVerb::Deleted }, true);
+    QCOMPARE(hash.takeKinds(), Kinds({ LockEventKind::Found, LockEventKind::Expired, LockEventKind::Expired }));
+}
+
+void HashFieldsTest::expiriesOfFieldsCountForMetricsAndAlerts()
+{
+    WatchedHash hash;
+    LockMeter meter(hash.clock);
+    ExpiryTally tally;
+    int streak = 0;
+    const auto readAfter = [&](Milliseconds pause, const std::vector<KeyElement>& fields) {
+        hash.readAfter(pause, fields);
+        LockDelta delta;
+        hash.tracker.takeEvents(delta);
+        delta.changed.push_back(hash.tracker.find(hash.key)->record());
+        meter.take(delta);
+        for (const LockEvent& event : delta.events) {
+            if (const std::optional<ExpiryStreak> counted = tally.take(event, event.hold, hash.clock.now()))
+                streak = counted->expiries;
+        }
+    };
+
+    const KeyElement other { "catalog", firstOwner };
+    readAfter(0s, { other });
+    for (int hold = 0; hold < 20; ++hold) {
+        readAfter(100ms, { other, { "invoices", secondOwner, 0, 2000 } });
+        readAfter(hold % 4 == 3 ? 2s : 100ms, { other });
+    }
+
+    const QByteArray text = meter.text(MetricsForm::OpenMetrics, {});
+    QVERIFY2(text.contains("\nlockscope_expiries_total{family=\"plain-hash\"} 5\n"), text.constData());
+    QVERIFY2(text.contains("\nlockscope_releases_total{family=\"plain-hash\"} 15\n"), text.constData());
+    QCOMPARE_GE(streak, 3);
 }
 
 QTEST_GUILESS_MAIN(HashFieldsTest)

@@ -67,6 +67,9 @@ public:
     {
         return provenAgesOf(m_tracker.find(key)->record(), m_clock.now(), false).least.count();
     }
+    [[nodiscard]] HoldAge shownAge() { return shownAgeOf(m_tracker.find(key)->record(), m_clock.now()); }
+    /// The age on which problems and alerts rely.
+    [[nodiscard]] Milliseconds judgedAge() { return timeWithoutHandover(m_tracker.find(key)->record(), m_clock.now()); }
     /// As of the latest call of endedHolds().
     [[nodiscard]] bool areCountsMinimums() const { return m_missedEvents > 0; }
 
@@ -147,6 +150,8 @@ private Q_SLOTS:
     void renewalsAreNoHandovers();
     void aLongBurstKeepsItsCount();
     void pollingIsNeverExact();
+    void aRenewedConstantHasNoExactAge_data();
+    void aRenewedConstantHasNoExactAge();
     void theAgeOfAHeldLockStartsAtItsLastMessage();
 };
 
@@ -351,6 +356,43 @@ void HoldTimesTest::theAgeOfAHeldLockStartsAtItsLastMessage()
         watch.run(writes, 100);
         QCOMPARE(watch.provenAgeMs(), 80);
     }
+}
+
+void HoldTimesTest::aRenewedConstantHasNoExactAge_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<bool>("isTracking");
+    QTest::addColumn<int>("rewrites");
+    QTest::addColumn<bool>("isExact");
+    QTest::newRow("a flag") << QByteArray("1") << true << 7 << false;
+    QTest::newRow("a process") << QByteArray("web-3:4242") << true << 7 << false;
+    QTest::newRow("written once") << QByteArray("1") << true << 0 << true;
+    QTest::newRow("notifications") << QByteArray("1") << false << 7 << true;
+    QTest::newRow("a random token") << QByteArray("7f9c2ba4e88f827d616045507605853e") << true << 7 << true;
+}
+
+// Client tracking reports a release and an acquisition in one pipeline as one change.
+void HoldTimesTest::aRenewedConstantHasNoExactAge()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const bool, isTracking);
+    QFETCH(const int, rewrites);
+    QFETCH(const bool, isExact);
+    KeyWrites writes;
+    for (int i = 0; i <= rewrites; ++i)
+        writes.insert(1500 * i, token);
+    DelayedWatch watch(isTracking ? ListenMode::Tracking : ListenMode::Notifications, 2);
+    const int untilMs = 1500 * rewrites + 1000;
+    watch.run(writes, untilMs - 1);
+
+    const HoldAge age = watch.shownAge();
+    QCOMPARE(age.bound, isExact ? HeldBound::Exact : HeldBound::AtMost);
+    QCOMPARE(age.isProven, isExact);
+    QCOMPARE(age.length.count(), untilMs);
+    QCOMPARE(watch.judgedAge().count(), untilMs);
+
+    watch.run({ { untilMs, QByteArray() } }, untilMs + 100);
+    QCOMPARE(watch.endedHolds(), (isExact ? u"0+%1"_s : u"0+%1?"_s).arg(untilMs));
 }
 
 QTEST_GUILESS_MAIN(HoldTimesTest)

@@ -38,6 +38,7 @@ private Q_SLOTS:
     void theOldestGapCounts();
     void whoIsSilentLongestMakesItOld();
     void whatSeveralSayIsSaidOnce();
+    void mastersOfAClusterAddUpTheirOtherDatabases();
     void aSampleOfSeveralIsTheirSum();
 };
 
@@ -166,6 +167,19 @@ void StatusMergeTest::aSampleOfSeveralIsTheirSum()
     QVERIFY(!sum.server.nodes.first().completeness.complete);
     QVERIFY(sum.server.nodes.last().completeness.complete);
     QCOMPARE(sum.server.nodes.last().version, QByteArray("7.0.15"));
+}
+
+void StatusMergeTest::mastersOfAClusterAddUpTheirOtherDatabases()
+{
+    QList<WatchStatus> masters(3);
+    masters[0].elsewhere = { { 3, 5 } };
+    masters[1].elsewhere = { { 1, 2 }, { 3, 4 } };
+    masters[2].elsewhere = { { 3, 3 } };
+
+    const QList<DatabaseKeys> total = otherDatabasesOfCluster(masters);
+    QCOMPARE(total.size(), 2);
+    QCOMPARE(total.at(0).keys, 2U);
+    QCOMPARE(total.at(1).keys, 12U);
 }
 
 QTEST_GUILESS_MAIN(StatusMergeTest)
