@@ -247,7 +247,7 @@ Totals& LockAccount::add(LockPlace place, const QByteArray& key, FamilyId family
 /// renewal. If the hold then ends without any renewal, the write is taken for its acquisition.
 bool LockAccount::wasAcquiredDuringScan(const LockEvent& event)
 {
-    if (event.kind == LockEventKind::Renewed || holdEndOf(event)) {
+    if (event.kind == LockEventKind::Renewed || keyHoldEndOf(event)) {
         return m_writtenDuringScan.remove(event.id.slot) && event.kind != LockEventKind::Renewed
             && !event.hold.wasRenewed;
     }
@@ -279,7 +279,7 @@ void LockAccount::take(const LockEvent& event)
     const LockPlace group = groupPlaceOf(event.database, event.key);
     Totals& totals = add(group, event.key, event.family);
     totals.changedMs = event.atMs;
-    totals.openHolds = std::max<qint64>(totals.openHolds - (ending ? 1 : 0), 0) + (begins ? 1 : 0);
+    totals.openHolds = std::max<qint64>(totals.openHolds - (keyHoldEndOf(event) ? 1 : 0), 0) + (begins ? 1 : 0);
     totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
     if (begins)
         totals.lastAcquiredMs = event.atMs;
