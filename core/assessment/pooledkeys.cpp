@@ -2,7 +2,7 @@
 #include "assessment/pooledkeys.h"
 
 #include "families/lockrole.h"
-#include "locks/similarnames.h"
+#include "locks/names/similarnames.h"
 
 #include <algorithm>
 
