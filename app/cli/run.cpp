@@ -13,6 +13,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/linebreaks.h"
 #include "cli/output/terminalstyle.h"
+#include "cli/session/shortkeys.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
 #include "sharing/sharesocket.h"
@@ -109,22 +110,29 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
     }
 }
 
+Result<int> runWithWholeKeys(Command& command, Session& session)
+{
+    const bool hasKeys = QByteArrayView(command.facts().synopsis).contains("KEY");
+    const Status found = command.findsKeysOnServer() ? findWholeKeys(session, hasKeys) : Status();
+    return found.and_then([&] { return command.run(session); });
+}
+
 Result<int> runWithPassword(Command& command, Session& session)
 {
-    Result<int> status = command.run(session);
+    Result<int> status = runWithWholeKeys(command, session);
     // A user without a password was tried with an empty one, which the server calls wrong.
     const auto isRejected = [&status] {
         return !status && (status.error().serverCode == "NOAUTH" || status.error().serverCode == "WRONGPASS");
     };
     if (isRejected() && borrowEnvironmentUser(session.invocation())) {
         session.note(Cli::tr("the server rejected the default user, so the login in $LOCKSCOPE_URI is used"));
-        status = command.run(session);
+        status = runWithWholeKeys(command, session);
     }
     const QList<ConnectionSpec> before = session.invocation().deployment.specs;
     if (isRejected() && askForPassword(session)) {
-        status = command.run(session);
+        status = runWithWholeKeys(command, session);
         if (!status && status.error().serverCode == "WRONGPASS" && forgetLoneWords(session, before))
-            status = command.run(session);
+            status = runWithWholeKeys(command, session);
     }
     return status;
 }

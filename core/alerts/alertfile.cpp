@@ -291,7 +291,7 @@ void AlertFileParser::readSwitch(const QString& key, const QString& value, bool&
 void AlertFileParser::readHook(const QString& key, const QString& value)
 {
     static const QStringList known { QStringLiteral("command"), QStringLiteral("limit"), QStringLiteral("states"),
-        QStringLiteral("severity"), QStringLiteral("repeat") };
+        QStringLiteral("severity"), QStringLiteral("repeat"), QStringLiteral("keys") };
     if (key == u"command") {
         m_hook.command = wordsOfCommand(value);
     } else if (key == u"limit") {
@@ -306,6 +306,10 @@ void AlertFileParser::readHook(const QString& key, const QString& value)
         readTime(value, m_hook.repeat);
         if (m_hook.repeat > 0s && m_hook.repeat < 1s)
             fault(AlertText::tr("'repeat' must be 0 or at least 1s"));
+    } else if (key == u"keys") {
+        m_hook.wantsWholeKeys = value.toLower() == u"whole";
+        if (!m_hook.wantsWholeKeys && value.toLower() != u"short")
+            fault(AlertText::tr("'keys' must be short or whole"));
     } else {
         addUnknown(key, known);
     }

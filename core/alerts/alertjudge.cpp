@@ -683,7 +683,7 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
 {
     if (!m_visibility.seesAll())
         return { coverageOf(m_locks.status()), {} };
-    return alertRemarksOf(m_locks, m_subjects, m_setting.target, moment.now < m_eventsDroppedUntil, moment);
+    return alertRemarksOf(m_locks, m_subjects, m_setting.target.forOthers(), moment.now < m_eventsDroppedUntil, moment);
 }
 
 QHash<QString, qint64> AlertJudge::firingByRule() const

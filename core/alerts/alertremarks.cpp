@@ -61,6 +61,8 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
                           "are stuck or just busy.")
                 .arg(longHeld));
     }
+    if (const QString advice = target.passwordCommandAdvice(); !advice.isEmpty() && (stuck > 0 || oldest))
+        found.lines += advice;
     return found;
 }
 

@@ -57,6 +57,7 @@ struct AlertHook {
     AlertSeverity severity = AlertSeverity::Info; ///< and from which severity on
     int line = 0;
     Milliseconds repeat { 0 }; ///< firing alerts are sent again at this interval; 0: never
+    bool wantsWholeKeys = false; ///< instead of their short form
 
     [[nodiscard]] bool wants(const Notice& notice) const
     {

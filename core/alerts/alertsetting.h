@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/notice.h"
 #include "connections/suggestedcommand.h"
 #include "locks/fencing.h"
 
@@ -16,5 +17,16 @@ struct AlertSetting {
     std::function<std::optional<qint64>(const QByteArray& token)> fenceOf
         = [](const QByteArray& token) { return fenceOfToken(token); };
 };
+
+/// Call it when the notice has its commands, whose target is `target`.
+inline void addPasswordCommandAdvice(Notice& notice, const CommandTarget& target)
+{
+    const QString advice = target.passwordCommandAdvice();
+    if (advice.isEmpty() || notice.look.isEmpty())
+        return;
+
+    notice.commandAdvice += u' ' + advice;
+    notice.evidence = QString(notice.evidence + u' ' + advice).trimmed();
+}
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertstate.h"
 
+#include "alerts/alertsetting.h"
 #include "alerts/alerttext.h"
 #include "alerts/noticejson.h"
 #include "base/files/savefile.h"
@@ -219,7 +220,7 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
     blind.sinceMs = blind.changedMs = state.savedMs > 0 ? state.savedMs : nowMs;
     blind.cause = state.savedMs > 0 ? AlertText::tr("Lock state is unknown: alert evaluation has stopped")
                                     : AlertText::tr("Lock state is unknown: alerts have not been evaluated yet");
-    blind.look = blind.mend = SuggestedCommand("record").flag("alerts").inScope().text(target);
+    blind.look = blind.mend = SuggestedCommand("record").flag("alerts").inScope().text(target.forOthers());
     if (state.isWatched && !isCurrent) {
         blind.cause = AlertText::tr("The alert state is out of date");
         blind.evidence = state.hasFailedSave
@@ -232,9 +233,10 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
     } else if (state.isWatched) {
         blind.sinceMs = blind.changedMs = state.blindness->sinceMs;
         blind.cause = AlertText::tr("Lock state is unknown: %1").arg(state.blindness->why);
-        blind.look = SuggestedCommand("doctor").text(target);
+        blind.look = SuggestedCommand("doctor").text(target.forOthers());
         blind.mend.clear();
     }
+    addPasswordCommandAdvice(blind, target.forOthers());
     notices.prepend(blind);
     return notices;
 }

@@ -3,6 +3,7 @@
 
 #include "alerts/alerttext.h"
 #include "alerts/hookcommand.h"
+#include "alerts/hooknotice.h"
 #include "alerts/noticejson.h"
 #include "base/async/singleshot.h"
 #include "base/durationtext.h"
@@ -224,7 +225,7 @@ void HookRunner::start(const HookTask& task)
     });
     running.limit.start(task.hook.limit);
     process.launch(hookProgram(task.hook), task.hook.command.mid(1));
-    process.write(noticeToJson(task.notice) + '\n');
+    process.write(noticeToJson(task.hook.wantsWholeKeys ? task.notice : noticeWithShortKeys(task.notice)) + '\n');
     process.closeWriteChannel();
 }
 

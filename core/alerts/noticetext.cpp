@@ -142,6 +142,7 @@ private:
     std::vector<NoticedTrouble> m_troubles; // after chooseLocks() one a lock, the worst first
     const QList<AlertRule>& m_rules;
     const AlertSetting& m_setting;
+    const CommandTarget m_target;
     const WatchStatus& m_status;
     const AlertMoment m_moment;
     qsizetype m_leading = 0;
@@ -156,6 +157,7 @@ NoticeWriter::NoticeWriter(const AlertCause& cause, std::vector<NoticedTrouble> 
     , m_troubles(std::move(troubles))
     , m_rules(rules)
     , m_setting(setting)
+    , m_target(setting.target.forOthers().orNode(status.nodeName(0)))
     , m_status(status)
     , m_moment(moment)
 {
@@ -317,10 +319,7 @@ void NoticeWriter::writeServerFailure()
     m_notice.look = command(SuggestedCommand("doctor"));
 }
 
-QString NoticeWriter::command(const SuggestedCommand& suggested) const
-{
-    return suggested.text(m_setting.target.orNode(m_status.nodeName(0)));
-}
+QString NoticeWriter::command(const SuggestedCommand& suggested) const { return suggested.text(m_target); }
 
 // worker-7 must not stand for worker-70: the name is compared to its end.
 QString NoticeWriter::holderFilter() const
@@ -396,12 +395,14 @@ void NoticeWriter::writeRelease()
             && adviceInsteadOfRelease(*finding.lock, assess(*finding.lock, m_moment.now)).isEmpty())
             locks.push_back(finding.lock);
     }
-    const SuggestedRelease release
-        = suggestedRelease(locks, "TEXT", m_setting.target.orNode(m_status.nodeName(0)), m_moment.now, m_moment.wallMs);
+    const SuggestedRelease release = suggestedRelease(locks, "TEXT", m_target, m_moment.now, m_moment.wallMs);
     m_notice.mend = release.command;
     if (!release.command.isEmpty() && !m_isGone && leading().condition != AlertCondition::Deadlock)
         m_notice.commandAdvice
             += u' ' + AlertText::tr("Use the release command only if the holder's work has stopped.");
+    if (release.command.isEmpty() && PublicToken(*locks.front()).isShortNumber())
+        m_notice.commandAdvice += u' '
+            + AlertText::tr("A release command would reveal the lock's short value, so run diagnose to get one.");
     if (!release.warning.isEmpty())
         m_notice.commandAdvice += u' ' + release.warning;
     m_notice.evidence += m_notice.commandAdvice;
@@ -422,6 +423,7 @@ Notice NoticeWriter::write()
         writeCause();
         writeCommands();
     }
+    addPasswordCommandAdvice(m_notice, m_target);
     return m_notice;
 }
 

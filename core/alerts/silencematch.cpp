@@ -5,6 +5,7 @@
 #include "base/config/typedbytes.h"
 #include "base/lookup.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
 
@@ -41,6 +42,10 @@ Result<QString> silenceSelector(const QString& match, const QList<AlertRule>& ru
 {
     if (containsBy(rules, match, &AlertRule::name))
         return QString(ruleSelectorPrefix + match);
+    for (const QByteArray typed = match.toUtf8(); const QByteArray& key : knownKeys) {
+        if (isShortKeyOf(typed, key))
+            return exactKeyTerm(key);
+    }
     // A key that happens to be spelled like a glob or a condition must not change what that filter means.
     const LockFilter filter = LockFilter::parse(match);
     const bool isCondition

@@ -88,7 +88,9 @@ Notice VisibilityAlerts::outageNotice(const Watch& watch, const AlertMoment& mom
             = (isPartial ? AlertText::tr("Some locks are not visible: %1") : AlertText::tr("Lock state is unknown: %1"))
                   .arg(blindness->why);
     notice.evidence = AlertText::tr("Alerting is paused for locks that cannot be read.");
-    notice.look = SuggestedCommand("doctor").text(m_setting.target.orNode(watch.status.nodeName(0)));
+    const CommandTarget target = m_setting.target.forOthers().orNode(watch.status.nodeName(0));
+    notice.look = SuggestedCommand("doctor").text(target);
+    addPasswordCommandAdvice(notice, target);
     return notice;
 }
 

@@ -9,6 +9,7 @@
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
+#include "families/publictoken.h"
 #include "locks/evidence/processname.h"
 
 #include <QCoreApplication>
@@ -64,7 +65,9 @@ QString processOrHostName(const LockRecord& lock)
     if (decodeTimeUuid(lock.token))
         return tracedHostName(lock);
 
-    const QByteArray process = processKeyOf(lock.family, lock.token).mid(processKeyPrefix.size());
+    const PublicToken token(lock);
+    const QList<OwnerHint> hints = token.ownerHints();
+    const QByteArray process = processKeyOf(token.bytes(), hints).mid(processKeyPrefix.size());
     const bool namesHost = process.contains(':');
     if (namesHost)
         return displayText(process, widestHolderName);

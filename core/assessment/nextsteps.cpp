@@ -51,7 +51,7 @@ constexpr size_t mostSuggestedBatches = 10;
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
-    return PublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
+    return !fingerprintOnScreen(*lock).isEmpty() && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
         && !holdsApplicationData(*lock) && !isUnprovenLock(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
@@ -133,7 +133,7 @@ bool hasSteadyDeadline(const LockRecord& lock, SteadyTime now)
 QStringList prerequisitesOf(const CommandTarget& target)
 {
     QStringList texts;
-    if (target.lacksPassword())
+    if (target.lacksPassword() && !target.usesPasswordCommand)
         texts += textForProgram(
             StepText::tr("The command omits the password, so add a password option such as --askpass."),
             StepText::tr("The command omits the password, so set REDISCLI_AUTH before you run it."));
@@ -233,6 +233,15 @@ QList<NextStep> releaseCommandSteps(const std::vector<SharedLock>& locks, const 
         const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
         const SuggestedRelease release = suggestedRelease(
             batch, QByteArray(kind.data(), kind.size()), target, clock.now(), clock.wallNow().toMSecsSinceEpoch());
+        if (release.command.isEmpty()) {
+            const QString advice
+                = StepText::tr("A release command would reveal the lock's short value, so run diagnose to get one.");
+            const SuggestedCommand diagnose
+                = SuggestedCommand("diagnose").key(batch.front()->key).database(problem.database);
+            steps.append(stepWithAction(StepAction::Diagnose, text + u' ' + advice, diagnose.text(target)));
+            continue;
+        }
+
         QStringList warnings { repeatedStepWarning(problem.verdict), release.warning };
         if (i == 0)
             warnings += prerequisitesOf(target);
@@ -570,6 +579,17 @@ void addPauseBeforeRelease(QList<NextStep>& steps, const Problem& problem)
             {} });
 }
 
+void addPasswordAdviceToSteps(QList<NextStep>& steps, const CommandTarget& target)
+{
+    const QString advice = target.passwordCommandAdvice();
+    const auto first = std::ranges::find_if(steps, [](const NextStep& step) { return !step.command.isEmpty(); });
+    if (advice.isEmpty() || first == steps.end())
+        return;
+
+    first->text += u' ' + advice;
+    first->warning = QString(first->warning + u' ' + advice).trimmed();
+}
+
 } // namespace
 
 SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
@@ -578,12 +598,11 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
     SuggestedRelease release;
     QList<SuggestedHold> holds;
     for (const SharedLock& lock : locks) {
-        if (!isReleasable(lock))
+        if (!isReleasable(lock) || (!target.isOnScreen && !PublicToken(*lock)))
             continue;
         // A record from a recording has only the fingerprint.
         const bool isPrint = isFingerprint(lock->token);
-        SuggestedHold hold { lock->key, PublicToken(*lock).shownFingerprint().toLatin1(),
-            lock->hasDeadline() ? "any" : "never" };
+        SuggestedHold hold { lock->key, fingerprintOnScreen(*lock).toLatin1(), lock->hasDeadline() ? "any" : "never" };
         // Several libraries keep one random token for the lifetime of a lock object.
         const TokenScope scope = isPrint ? TokenScope::Shared : tokenScopeOf(lock->token, lock->type, lock->family);
         if (scope != TokenScope::Timed && hasSteadyDeadline(*lock, now)) {
@@ -656,6 +675,7 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
     }
 
     addPauseBeforeRelease(steps, problem);
+    addPasswordAdviceToSteps(steps, target);
     for (NextStep& step : steps) {
         const bool isPlainAdvice = step.action == StepAction::None && step.declaration.isEmpty();
         if (isPlainAdvice && problem.kind == ProblemKind::LeaseTooShort)

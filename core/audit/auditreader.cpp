@@ -2,6 +2,7 @@
 #include "audit/auditreader.h"
 
 #include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -143,6 +144,28 @@ Condition conditionOf(const AuditQuery& query)
     if (!query.text.isEmpty())
         addText(condition, query.text);
     return condition;
+}
+
+/// Replaces the short form of a key with the logged key that it names, because SQLite cannot compute the digest.
+AuditQuery withWholeAuditKey(AuditQuery query, const QSqlDatabase& database)
+{
+    const bool isKey = isShortKey(query.keyGlob);
+    const QByteArray typed = isKey ? query.keyGlob : query.text.toUtf8();
+    if (query.key || !isShortKey(typed))
+        return query;
+
+    QSqlQuery keys(database);
+    keys.setForwardOnly(true);
+    keys.exec(QStringLiteral("SELECT DISTINCT key FROM entries WHERE kind = 'intent'"));
+    while (keys.next() && !query.key) {
+        if (const QByteArray key = keys.value(0).toByteArray(); isShortKeyOf(typed, key))
+            query.key = key;
+    }
+    if (query.key && isKey)
+        query.keyGlob.clear();
+    else if (query.key)
+        query.text.clear();
+    return query;
 }
 
 /// Intents with their first outcome and aftermath.
@@ -302,7 +325,7 @@ QList<AuditServer> serversFromText(const QString& text)
 
 Result<QList<AuditEntry>> AuditReader::entries(const AuditQuery& query)
 {
-    Condition condition = conditionOf(query);
+    Condition condition = conditionOf(withWholeAuditKey(query, m_database.handle()));
     if (query.beforeId > 0)
         condition.add(QStringLiteral("i.id < ?"), { query.beforeId });
     if (query.afterId)
@@ -355,7 +378,7 @@ Status AuditReader::countOutcomes(AuditEntry& first)
 
 Result<qint64> AuditReader::count(const AuditQuery& query)
 {
-    const Condition condition = conditionOf(query);
+    const Condition condition = conditionOf(withWholeAuditKey(query, m_database.handle()));
     // The outcome is looked up only where it is asked for.
     const QString from
         = query.outcome.isEmpty() ? QStringLiteral(" FROM %1 i").arg(m_database.source()) : joined(m_database.source());

@@ -2,6 +2,8 @@
 #include "connections/locklink.h"
 
 #include "base/lookup.h"
+#include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubetarget.h"
 
@@ -93,8 +95,8 @@ QString LockLink::text() const
     text += "db=" + QByteArray::number(database);
     if (isProduction)
         text += "&env=production";
-    if (!key.isEmpty())
-        text += "&key=" + key.toPercentEncoding();
+    if (const QString shortForm = shortKeyText(key); !key.isEmpty())
+        text += "&key=" + (shortForm == displayText(key) ? key : shortForm.toUtf8()).toPercentEncoding();
     return QString::fromLatin1(text);
 }
 

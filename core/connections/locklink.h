@@ -21,6 +21,7 @@ struct LockLink {
     QByteArray key; ///< empty: only the servers are meant
     bool isProduction = false; ///< `&env=production`; a link can add this protection, but never remove it
 
+    /// A key with long random text has its short form in it, because links are made for other people.
     [[nodiscard]] QString text() const;
     /// The addresses as people read them.
     [[nodiscard]] QString serversText() const;

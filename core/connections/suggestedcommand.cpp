@@ -7,6 +7,7 @@
 #include "base/text/shellword.h"
 #include "connections/kubeaccess.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -44,6 +45,23 @@ void CommandTarget::setPasswordCommand(const QString& command, const QList<Conne
     });
     if (!hasPassword && !command.contains(literal) && withoutSecrets(command) == command)
         passwordCommand = command;
+    usesPasswordCommand = true;
+}
+
+CommandTarget CommandTarget::forOthers() const
+{
+    CommandTarget target = *this;
+    target.passwordCommand.clear();
+    target.isOnScreen = false;
+    return target;
+}
+
+QString CommandTarget::passwordCommandAdvice() const
+{
+    if (!usesPasswordCommand || !passwordCommand.isEmpty())
+        return {};
+    return QCoreApplication::translate(
+        "lockscope::Assessment", "Suggested commands omit the password command, so add it with --password-command.");
 }
 
 CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)

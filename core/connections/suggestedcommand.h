@@ -32,6 +32,8 @@ struct CommandTarget {
     bool needsPassword = false; ///< the connection has a password that a saved connection does not supply
     bool isSavedReadOnly = false; ///< the saved connection refuses writes
     bool lacksUser = false; ///< the server needs an ACL user, and the reader of the command has another one
+    bool usesPasswordCommand = false; ///< also if `passwordCommand` is empty
+    bool isOnScreen = false; ///< the commands are only shown to the operator, and are neither stored nor sent
     QString recorder; ///< the value of `--recorder`, for the commands that use a recorder
 
     // The diagnosis whose report makes the suggestion, which must not lead back to it.
@@ -53,6 +55,11 @@ struct CommandTarget {
     [[nodiscard]] bool lacksPassword() const;
     /// Ignores a command that appears to contain a secret, or one of the passwords of `masters`.
     void setPasswordCommand(const QString& command, const QList<ConnectionSpec>& masters);
+    /// The target for alerts, saved reports and whatever else is stored or sent. It has no password command, because
+    /// any of its arguments can be a secret.
+    [[nodiscard]] CommandTarget forOthers() const;
+    /// A translated sentence that tells the operator to add the password command; empty unless commands omit one.
+    [[nodiscard]] QString passwordCommandAdvice() const;
     /// A sandbox gets no URI, because its URI would start another server.
     [[nodiscard]] static CommandTarget of(const QList<ConnectionSpec>& masters);
     /// Uses the address of a node (`host:port` or a socket path) if the target names no server.

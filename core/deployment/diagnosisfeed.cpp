@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/diagnosisfeed.h"
 
+#include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
 
@@ -24,7 +26,8 @@ void DiagnosisFeed::configure(WatchOptions& options, TraceScope& scope, const st
         options.matches = { exact };
         break;
     case LockQuery::Kind::Pattern:
-        options.matches = scope.matches = { query->text(), exact };
+        options.matches = scope.matches
+            = { isShortKey(query->text()) ? candidatesOfShortened(query->text()) : query->text(), exact };
         break;
     case LockQuery::Kind::KeyOrName:
         options.namedKey = query->text();

@@ -44,7 +44,8 @@ TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
     , m_coverage(m_setting.coverage)
 {
     const TopologyMap& map = m_setting.map;
-    const int owner = m_request.scope.key && map.kind == Topology::Cluster ? map.masterOf(*m_request.scope.key) : -1;
+    const bool hasWholeKey = m_request.scope.key && !isShortKey(*m_request.scope.key);
+    const int owner = hasWholeKey && map.kind == Topology::Cluster ? map.masterOf(*m_request.scope.key) : -1;
     for (int i = 0; i < map.masters.size(); ++i) {
         if (owner < 0 || owner == i)
             m_nodes.push_back(
@@ -423,4 +424,5 @@ void TraceRun::finish(const std::optional<Error>& error)
 
 } // namespace lockscope
 
+#include "base/text/shortkey.h"
 #include "moc_tracerun.cpp"

@@ -4,6 +4,7 @@
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
 #include "base/text/letters.h"
+#include "base/text/wordiness.h"
 #include "families/model/bytetests.h"
 #include "families/model/serialisedtext.h"
 #include "families/model/tokencontents.h"
@@ -14,7 +15,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <array>
 
 namespace lockscope {
 
@@ -31,33 +31,8 @@ constexpr QLatin1StringView userIdPattern(
     R"(^(?:account|acct|cust|customer|device|id|member|order|phone|session|tenant|u|uid|user|usr))"
     R"((?:[-_.]?\d+|[-_.][a-z]*\d[a-z\d]*))");
 
-/// For each letter, the letters that often follow it in English words and in pinyin.
-constexpr auto usualSuccessors = std::to_array<QByteArrayView>({ "bcdgiklmnoprstuvy", "aeiloruy", "aehiklortu",
-    "adeimorsu", "acdefilmnprstvwxy", "aefilortu", "aehiloru", "aeiotu", "acdefglmnoprstv", "aiou", "aeiy",
-    "adeilostuy", "abeimopuy", "acdegiknostuy", "bcdfgiklmnoprstuvw", "aehiloprsu", "iu", "acdeimnorstuy",
-    "acehikopstuwy", "aehiorstuy", "abcegilmnoprst", "aeio", "aehio", "i", "aeos", "aeh" });
-
-/// How much more likely `c` follows `before` in words with numbers than in random characters, in half bits.
-int wordinessOfPair(char before, char c)
-{
-    if (isDigit(before))
-        return isDigit(c) ? 3 : -3;
-    if (isDigit(c))
-        return -2;
-    if (isSmall(before) && isCapital(c))
-        return -2;
-    return usualSuccessors.at(size_t(lowered(before) - 'a')).contains(lowered(c)) ? 4 : -5;
-}
-
 /// Whether these letters and digits are more like `sunshine2024` than like `k3j9x0qz7m2`.
-bool readsLikeWords(QByteArrayView text)
-{
-    int wordiness = 0;
-    for (qsizetype i = 1; i < text.size(); ++i)
-        wordiness += wordinessOfPair(text[i - 1], text[i]);
-    // Words score about 3 for each character, and random characters about -2.
-    return wordiness > text.size() * 2 / 3;
-}
+bool readsLikeWords(QByteArrayView text) { return wordinessOf(text) > text.size() * 2 / 3; }
 
 /// Hexadecimal has too many digits and usual pairs for readsLikeWords(). PHP's `uniqid()` can have a prefix.
 bool isGeneratedHex(QByteArrayView text)
@@ -254,6 +229,43 @@ ProcessDoubt doubtAboutProcess(QByteArrayView value, const QByteArray& host, con
     return mayBePerson && pid.size() >= usualCodeDigits && !value.startsWith(QByteArray(pid + '@'))
         ? ProcessDoubt::Number
         : ProcessDoubt::None;
+}
+
+bool isShortNumber(QByteArrayView value)
+{
+    QByteArrayView text = unwrappedValue(value);
+    if (text.startsWith("i:") && text.endsWith(';')) // PHP's serialized integer
+        text = text.sliced(2).chopped(1);
+    text = text.trimmed();
+    return text.size() >= 4 && text.size() <= 8 && isDecimal(text);
+}
+
+QString auditedFingerprint(QByteArrayView token)
+{
+    return token.isEmpty() || isShortNumber(token) ? QString() : tokenFingerprint(token);
+}
+
+bool hasCodeDigits(QByteArrayView text)
+{
+    qsizetype digits = 0;
+    return std::ranges::any_of(text, [&digits](char c) {
+        digits = isDigit(c) ? digits + 1 : 0;
+        return digits >= usualCodeDigits;
+    });
+}
+
+bool hasGuessableCode(QByteArrayView value, const QByteArray& host)
+{
+    const QByteArrayView text = unwrappedValue(value);
+    if (isFingerprint(value) || isWholeRandomId(text, valueSenseOf(value)))
+        return false;
+
+    UntimedValue untimed = untimedValueOf(text);
+    for (const QByteArray& known : { host, processIn(text, untimed).host }) {
+        if (!known.isEmpty())
+            untimed.rest.replace(known, ":");
+    }
+    return hasCodeDigits(untimed.rest) && !hasGeneratedPart(untimed);
 }
 
 bool isNameOfHolder(QByteArrayView value)

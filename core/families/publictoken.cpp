@@ -10,13 +10,31 @@
 #include "families/secretvalue.h"
 #include "locks/names/credentialname.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace lockscope {
 
+namespace {
+
+/// Under a credential's name, such a number is a code, and no process or thread.
+bool isHintWithCode(const OwnerHint& hint)
+{
+    static const QRegularExpression code(QStringLiteral(R"((?<![a-zA-Z\d])\d{6,}(?![a-zA-Z\d]))"));
+    const bool mayHaveDigits = hint.name == "host" || hint.name == "created_at" || hint.name == "uuid";
+    return !mayHaveDigits && hint.value.contains(code);
+}
+
+} // namespace
+
 PublicToken::PublicToken(FamilyId family, const QByteArray& key, const QByteArray& value)
     : m_isSecret(isGuessableSecret(family, key, value))
 {
+    m_isShortNumber = !m_isSecret && lockscope::isShortNumber(value);
+    if (hasCodeDigits(value) && namesCredential(key))
+        hideCode(family, value);
+    m_isSecret = m_isSecret || m_isShortNumber;
     if (m_isSecret)
         return;
 
@@ -24,6 +42,22 @@ PublicToken::PublicToken(FamilyId family, const QByteArray& key, const QByteArra
     m_bytes = value;
     m_family = family;
     m_isPublic = true;
+}
+
+/// `web-3:730416` has the form of a host and a process ID, but trying all codes would reverse its fingerprint.
+void PublicToken::hideCode(FamilyId family, const QByteArray& value)
+{
+    const QList<OwnerHint> hints = FamilyRegistry::instance().ownerHints(family, value);
+    const QString host = hintValue(hints, "host");
+    if (!hasGuessableCode(value, host.toUtf8()))
+        return;
+
+    // The value of a word and a code has the same form, but its word has no parts.
+    const bool isHostName = !m_isSecret || host.contains(u'-') || host.contains(u'.');
+    const ProcessDoubt doubt = doubtAboutProcess(value, host.toUtf8(), hintValue(hints, "pid").toUtf8());
+    if (!host.isEmpty() && isHostName && (doubt == ProcessDoubt::None || isNameOfHolder(value)))
+        m_host = { { "host", host } };
+    m_isSecret = true;
 }
 
 PublicToken::PublicToken(const LockRecord& lock)
@@ -52,13 +86,15 @@ QString PublicToken::shownFingerprint() const
 
 QList<OwnerHint> PublicToken::ownerHints() const
 {
+    if (!m_isPublic || standsForHost())
+        return m_host;
     return allowed(FamilyRegistry::instance().ownerHints(m_family, m_bytes));
 }
 
 QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
 {
     if (!m_isPublic)
-        return {};
+        return m_host;
     if (hints.isEmpty() || !namesCredential(m_key))
         return hints;
 
@@ -71,9 +107,28 @@ QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
 
     hints.removeIf([keepsPid, doubt](const OwnerHint& hint) {
         const bool isOfRecipient = doubt == ProcessDoubt::Recipient && hint.name != "created_at";
-        return hint.name == "text" || (hint.name == "pid" && !keepsPid) || isOfRecipient;
+        return hint.name == "text" || (hint.name == "pid" && !keepsPid) || isOfRecipient || isHintWithCode(hint);
     });
     return hints;
+}
+
+PublicToken PublicToken::recorded() const
+{
+    PublicToken token = *this;
+    if (m_isSecret && !m_host.isEmpty()) {
+        token.m_bytes = hostToken(m_host.first().value);
+        token.m_isPublic = true;
+        token.m_isSecret = false;
+    }
+    return token;
+}
+
+QByteArray hostToken(const QString& host) { return "secret of " + host.toUtf8(); }
+
+QString fingerprintOnScreen(const LockRecord& lock)
+{
+    const PublicToken token(lock);
+    return token.isShortNumber() ? QString(u'#' + tokenFingerprint(lock.token)) : token.shownFingerprint();
 }
 
 QString publicOwnerText(const LockRecord& lock, QList<OwnerHint> hints)

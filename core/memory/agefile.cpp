@@ -219,7 +219,8 @@ void keepDeadlineOfLastRenewal(LockRecord& lock, const LockRecord& stored, Stead
 /// Any key that the operator names is read like a lock, whatever it stores.
 bool mayRevealData(const LockRecord& lock)
 {
-    return (verdictOf(lock) == Verdict::None && isGuessableData(lock.token)) || !PublicToken(lock);
+    const PublicToken token(lock);
+    return (verdictOf(lock) == Verdict::None && isGuessableData(lock.token)) || !(token || token.isShortNumber());
 }
 
 /// The holder may have renewed the lock since, which a later command can still presume.
@@ -249,7 +250,8 @@ std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, cons
             continue;
         if (before)
             std::ignore = earlier.recognize(lock, true);
-        lock.token = '#' + PublicToken(lock).fingerprint().toLatin1();
+        const PublicToken token(lock);
+        lock.token = token ? QByteArray('#' + token.fingerprint().toLatin1()) : QByteArray(anyShortNumberPrint);
         if (before && before->token == lock.token)
             keepDeadlineOfLastRenewal(lock, *before, now);
         holds.push_back(std::move(lock));

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "base/projection.h"
 #include "base/text/bytetext.h"
+#include "families/guessablevalue.h"
 #include "families/ownlocks.h"
 #include "operations/execute/askflow.h"
 #include "operations/execute/lockwrites.h"
@@ -70,7 +71,7 @@ void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
 {
     if (!grant)
         return;
-    outcome.tokenFingerprint = tokenFingerprint(grant->token);
+    outcome.tokenFingerprint = auditedFingerprint(grant->token);
     for (const NodeAnswer& node : grant->nodes) {
         const QLatin1StringView vote = nodeVoteName(node.vote);
         outcome.nodes.append(
@@ -112,7 +113,7 @@ void takeGrant(AuditOutcome& outcome, Result<ReleaseReceipt>& receipt)
 
 void takeGrant(AuditOutcome& /*outcome*/, const Result<AskReport>& /*asked*/) { }
 
-QString fingerprintOf(const QByteArray& token) { return token.isEmpty() ? QString() : tokenFingerprint(token); }
+QString fingerprintOf(const QByteArray& token) { return auditedFingerprint(token); }
 
 // What was done is done, and the intent is on disk.
 void warnUnwritten(const Status& written)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/announcedhistory.h"
 
+#include "recording/historytext.h"
 #include "recording/restoredholds.h"
 
 #include <QCoreApplication>
@@ -101,8 +102,7 @@ void noteAnnouncedEnds(LockHistory& history, const QList<Announcement>& announce
             const qint64 bestMs
                 = match->nearest ? std::abs(match->nearest->untilMs - entry.atMs) : recordedClockErrorMs;
             if (entry.database == name.database && std::abs(held.untilMs - entry.atMs) < bestMs
-                && entry.tokenFingerprint.toLatin1()
-                    == (held.holder == 0 ? QByteArray() : shownPrint(held.holder).mid(1)))
+                && entry.tokenFingerprint == holderFingerprint(history.holderOf(held)))
                 match->nearest = &held;
         }
     }

@@ -82,7 +82,8 @@ QString holderText(const HistoryHolder& holder)
         return {};
     const auto hasHint = [&holder](QByteArrayView name) { return containsBy(holder.owner, name, &OwnerHint::name); };
     const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
-    if (hasHint("pid") || hasHint("thread") || hasHint("owner"))
+    if (hasHint("pid") || hasHint("thread") || hasHint("owner")
+        || (hasHint("host") && holderFingerprint(holder).isEmpty()))
         return known;
     // All clients on a host share its name and its UUID node ID, and different tokens can share a prefix. A narrow
     // column cuts off the end, so the node ID, which says the least, comes last.
@@ -171,6 +172,13 @@ QString gapText(const RecordedGap& gap)
         break;
     }
     return RecordingText::tr("unknown: the recorded data is corrupt (%1)").arg(when);
+}
+
+QString holderFingerprint(const HistoryHolder& holder)
+{
+    const QString host = holder.owner.size() == 1 ? hintValue(holder.owner, "host") : QString();
+    const bool standsForHost = !host.isEmpty() && holder.token == hostPrintOf(host);
+    return holder.token == 0 || standsForHost ? QString() : QString::fromLatin1(shownPrint(holder.token).mid(1));
 }
 
 } // namespace lockscope

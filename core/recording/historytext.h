@@ -29,4 +29,7 @@ namespace lockscope {
 /// States that only these databases were recorded.
 [[nodiscard]] QString recordedDatabasesText(const QList<qint32>& databases);
 
+/// The fingerprint of the holder's token, without `#`. Empty if no token was recorded, or only its host.
+[[nodiscard]] QString holderFingerprint(const HistoryHolder& holder);
+
 } // namespace lockscope

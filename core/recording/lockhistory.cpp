@@ -7,6 +7,7 @@
 #include "base/async/workerpool.h"
 #include "families/model/ownerhints.h"
 #include "recording/historymaker.h"
+#include "recording/historytext.h"
 
 #include <QThread>
 
@@ -305,7 +306,7 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
         const AuditEntry* nearest = nullptr; // a restored token can be force-released again
         for (auto found = byKey.constFind(name.key); found != byKey.constEnd() && found.key() == name.key; ++found) {
             const AuditEntry& entry = entries[*found];
-            const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(held.holder).mid(1));
+            const QString print = holderFingerprint(history.holderOf(held));
             const bool isCause = held.ended == HoldEnd::Expired
                 ? isShorteningOf(entry, name.database, print, held)
                 : isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored);

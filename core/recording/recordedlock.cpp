@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "recording/recordedrenewals.h"
 
 #include <QCryptographicHash>
@@ -62,6 +63,8 @@ TokenPrint tokenPrintOf(QByteArrayView token)
     return quint32(quint8(hash[0])) << 24 | quint32(quint8(hash[1])) << 16 | quint32(quint8(hash[2])) << 8
         | quint8(hash[3]);
 }
+
+TokenPrint hostPrintOf(const QString& host) { return tokenPrintOf(hostToken(host)); }
 
 QByteArray shownPrint(TokenPrint print)
 {

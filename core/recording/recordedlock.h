@@ -17,6 +17,8 @@ namespace lockscope {
 
 using TokenPrint = quint32;
 [[nodiscard]] TokenPrint tokenPrintOf(QByteArrayView token);
+/// What a recording has instead, if it may keep only the host of a token.
+[[nodiscard]] TokenPrint hostPrintOf(const QString& host);
 /// `#1f2e3d4c`: what stands in a record of the past where the token was.
 [[nodiscard]] QByteArray shownPrint(TokenPrint print);
 /// Nothing where the text is none.

@@ -38,8 +38,16 @@ public:
         }
         return hidden + (word.isEmpty() ? QByteArray() : wordFor(word));
     }
+    /// A serial number, because anybody could test a guess of the token against a fingerprint.
+    [[nodiscard]] TokenPrint printFor(TokenPrint print)
+    {
+        if (print != 0 && !m_prints.contains(print))
+            m_prints.insert(print, TokenPrint(m_prints.size() + 1));
+        return m_prints.value(print);
+    }
 
 private:
+    QHash<TokenPrint, TokenPrint> m_prints;
     QHash<QByteArray, QByteArray> m_words;
 };
 
@@ -53,11 +61,12 @@ public:
     void readFrom(const EntryReader& reader) { m_reader = &reader; }
     [[nodiscard]] TokenPrint printOf(const PublicToken& token) override
     {
-        return printShownAs(token.bytes()).value_or(0);
+        const TokenPrint print = printShownAs(token.bytes()).value_or(0);
+        return m_hidden ? m_hidden->printFor(print) : print;
     }
     [[nodiscard]] RecordedHolder holderOf(const PublicToken& token) override
     {
-        const RecordedHolder* known = m_reader->holderOf(printOf(token));
+        const RecordedHolder* known = m_reader->holderOf(printShownAs(token.bytes()).value_or(0));
         RecordedHolder holder = known ? *known : RecordedHolder();
         if (m_hidden)
             holder.tokenPrefix.clear();

@@ -245,7 +245,8 @@ RecordedHolder TokenSource::holderOf(const PublicToken& token)
     const QByteArray& bytes = token.bytes();
     RecordedHolder holder { token.ownerHints(), fenceOfToken(bytes) };
     holder.owner.removeIf([&bytes](const OwnerHint& hint) { return hint.value.toUtf8() == bytes; });
-    holder.tokenPrefix = bytes.left(std::min<qsizetype>(m_prefixBytes, bytes.size() / 2));
+    if (!token.standsForHost())
+        holder.tokenPrefix = bytes.left(std::min<qsizetype>(m_prefixBytes, bytes.size() / 2));
     return holder;
 }
 
@@ -408,7 +409,7 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
                                   : changedFields(record, fresh) | FirstSeenField | VerifiedField | WholeField;
     if (fields == 0)
         return;
-    const PublicToken token = fields & TokenField ? PublicToken(record) : PublicToken();
+    const PublicToken token = fields & TokenField ? PublicToken(record).recorded() : PublicToken();
     if (token)
         tell(token);
     if ((fields & HoldersField) && record.extras->holders) {
@@ -497,7 +498,7 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
         const LockVotes votes = extras.votes ? *extras.votes : LockVotes();
         m_out.number(votes.byNode.size());
         for (const LockVote& vote : votes.byNode) {
-            const PublicToken token(record.family, record.key, vote.token);
+            const PublicToken token = PublicToken(record.family, record.key, vote.token).recorded();
             const bool hasToken = vote.hasToken && token;
             m_out.byte(quint8(vote.exists | hasToken << 1 | vote.isStale << 2));
             if (hasToken)
@@ -529,8 +530,8 @@ void EntryWriter::writeLength(const LockEvent& event)
 
 void EntryWriter::event(const LockEvent& event)
 {
-    const PublicToken token(event);
-    const PublicToken previous = PublicToken::before(event);
+    const PublicToken token = PublicToken(event).recorded();
+    const PublicToken previous = PublicToken::before(event).recorded();
     if (token)
         tell(token);
     if (previous)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/restoredholds.h"
 
+#include "recording/historytext.h"
+
 #include <algorithm>
 #include <cstdlib>
 
@@ -18,10 +20,9 @@ struct RestoreMatch {
     bool hasEarlierHold = false;
 
     /// Takes the holds of the entry's lock in the order of their beginning.
-    void consider(const HeldInterval& held)
+    void consider(const HeldInterval& held, const QString& print)
     {
-        const QByteArray print = held.holder == 0 ? QByteArray() : shownPrint(held.holder).mid(1);
-        if (held.isUnread || (!entry->tokenFingerprint.isEmpty() && entry->tokenFingerprint.toLatin1() != print))
+        if (held.isUnread || (!entry->tokenFingerprint.isEmpty() && entry->tokenFingerprint != print))
             return;
 
         // The hold that was released has the same token, and may have begun only a moment before.
@@ -50,7 +51,7 @@ void noteRestores(LockHistory& history, const QList<AuditEntry>& entries)
         const RecordedName& name = history.locks[held.lock];
         for (auto [match, end] = byKey.equal_range(name.key); match != end; ++match) {
             if (match->entry->database == name.database)
-                match->consider(held);
+                match->consider(held, holderFingerprint(history.holderOf(held)));
         }
     }
 

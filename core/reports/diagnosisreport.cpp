@@ -10,6 +10,7 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/shortkey.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
 #include "locks/status/omissiontext.h"
@@ -303,6 +304,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     for (const QString& line : QStringList(incidentHeadline(incident, true)) + furtherSlowdownLines(incident, true)
             + youngLockLines(diagnosis, {}, true) + incidentClosingLines(incident, true, true))
         summary.lines.append({ {}, line });
+    if (const QString advice = incident.target.passwordCommandAdvice(); !advice.isEmpty())
+        summary.lines.append({ {}, advice });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
     if (incident.answer)
@@ -316,7 +319,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     }
     IncidentSection timeline { IncidentText::tr("Timeline") };
     for (const auto& [key, hold] : incident.timeline) {
-        const QString holder = hold.owner.isEmpty() ? QString(u'#' + hold.fingerprint) : ownerText(hold.owner);
+        const QString holder = hold.owner.isEmpty() && !hold.fingerprint.isEmpty() ? QString(u'#' + hold.fingerprint)
+                                                                                   : ownerText(hold.owner);
         timeline.lines.append({ {},
             QStringLiteral("%1%2 \u2013 %3  %4  %5  (%6)")
                 .arg(hold.isFromKnown ? QString() : QStringLiteral("\u2264 "), incidentTimeText(hold.fromMs),
@@ -331,6 +335,28 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     sections << contentionSections(diagnosis) << timeline << actions << groups;
     sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });
     return sections;
+}
+
+QByteArrayList keysOfIncident(const Incident& incident)
+{
+    QByteArrayList keys = reportedKeysOf(incident.diagnosis);
+    for (const auto& [key, hold] : incident.timeline)
+        keys += key;
+    for (const AuditEntry& action : incident.actions)
+        keys += action.key;
+    for (const RecordedIncident& past : incident.past)
+        keys += past.keys;
+    if (incident.answer) {
+        keys << reportedKeysOf(incident.answer->unrelated) << incident.answer->query.text();
+        for (const LockMatch& match : incident.answer->matches)
+            keys += match.key;
+    }
+    return keys;
+}
+
+QStringList serversOfIncident(const Incident& incident)
+{
+    return QStringList(incident.server) + incident.diagnosis.nodes;
 }
 
 QByteArray incidentToHtml(const Incident& incident)
@@ -351,7 +377,8 @@ QByteArray incidentToHtml(const Incident& incident)
         }
         body += u"</section>\n";
     }
-    return htmlReportPage(IncidentText::tr("Lockscope diagnosis"), body);
+    return htmlReportPage(
+        IncidentText::tr("Lockscope diagnosis"), body, keysOfIncident(incident), serversOfIncident(incident));
 }
 
 QByteArray incidentToMarkdown(const Incident& incident)
@@ -369,7 +396,7 @@ QByteArray incidentToMarkdown(const Incident& incident)
             text += (line.isVerbatim ? u"  - " : u"- ") + label + markdownText(line.text, line.isVerbatim) + u'\n';
         }
     }
-    return text.toUtf8();
+    return withShortKeys(text, keysOfIncident(incident), serversOfIncident(incident)).toUtf8();
 }
 
 QString sectionToText(const IncidentSection& section, int cells)
@@ -439,12 +466,15 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
 
 QByteArray incidentFileContents(const Incident& incident, const QString& fileName)
 {
+    Incident saved = incident;
+    saved.target = incident.target.forOthers();
+
     const QString suffix = fileName.section(u'.', -1).toLower();
     if (suffix == u"html" || suffix == u"htm")
-        return incidentToHtml(incident);
+        return incidentToHtml(saved);
     if (suffix == u"md" || suffix == u"markdown")
-        return incidentToMarkdown(incident);
-    return incidentToJson(incident) + '\n';
+        return incidentToMarkdown(saved);
+    return incidentToJson(saved) + '\n';
 }
 
 } // namespace lockscope

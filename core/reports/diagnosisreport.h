@@ -42,7 +42,7 @@ void addOmissions(Incident& incident, const WatchStatus& status);
 /// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and
-/// otherwise JSON.
+/// otherwise JSON. Its commands are for others (CommandTarget::forOthers()), and only JSON has whole keys.
 [[nodiscard]] QByteArray incidentFileContents(const Incident& incident, const QString& fileName);
 
 } // namespace lockscope

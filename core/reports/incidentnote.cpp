@@ -5,6 +5,7 @@
 #include "audit/auditplace.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
@@ -73,6 +74,8 @@ QString holderLine(const QString& fingerprint, const QList<OwnerHint>& owner)
     QStringList hints;
     for (const OwnerHint& hint : owner)
         hints += QString::fromLatin1(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8(), longestNotedText);
+    if (fingerprint.isEmpty() && !hints.isEmpty())
+        return markdownCode(hints.join(QStringLiteral(", ")));
     const QString print = fingerprintText(fingerprint);
     if (hints.isEmpty())
         return NoteText::tr("token %1").arg(print);
@@ -86,8 +89,9 @@ QStringList holderLines(const LockInspection& seen, const LockCard& card)
     if (!seen.exists || !seen.held || hasNoHolder)
         return { NoteText::tr("no current holder") };
     const PublicToken token(seen.family, seen.key, seen.token);
-    if (seen.hasToken && token.isSecret())
-        return { NoteText::tr("the value is omitted, because it may be a secret") };
+    if (const QList<OwnerHint> host = token.ownerHints(); seen.hasToken && token.isSecret())
+        return { host.isEmpty() ? NoteText::tr("the value is omitted, because it may be a secret")
+                                : holderLine({}, host) };
 
     const CardValue& name = card.fact(CardFact::Holder);
     const bool isNamed = !name.text.isEmpty() && name.certainty != ValueCertainty::Unknown;
@@ -194,8 +198,9 @@ QString holdLine(const NotedHold& hold, const LockInspection& seen)
         .arg(from,
             (hold.isFromKnown ? QString() : QStringLiteral("\u2265 "))
                 + durationText(Milliseconds(hold.untilMs - hold.fromMs)),
-            hold.fingerprint.isEmpty() ? NoteText::tr("the holder information could not be read")
-                                       : holderLine(hold.fingerprint, hold.owner),
+            hold.fingerprint.isEmpty() && hold.owner.isEmpty()
+                ? NoteText::tr("the holder information could not be read")
+                : holderLine(hold.fingerprint, hold.owner),
             holdEndText(hold.ended));
 }
 
@@ -290,7 +295,7 @@ QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, 
         if (history.intervals.size() - i > mostNotedHolds && !isForced && &held != &*longest)
             continue;
         const HistoryHolder holder = history.holderOf(held);
-        const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token)).mid(1);
+        const QString print = holderFingerprint(holder);
         holds.prepend({ print, holder.owner, held.fromMs, held.untilMs, held.ended, held.isFromKnown });
     }
     return holds;
@@ -309,7 +314,7 @@ void addRecordedFacts(IncidentFacts& facts, const QString& recording)
 QString incidentNote(const IncidentFacts& facts)
 {
     const LockInspection& seen = facts.impact.seen;
-    QString note = QStringLiteral("## ") + NoteText::tr("Lock %1").arg(markdownCode(displayText(seen.key))) + u"\n\n";
+    QString note = QStringLiteral("## ") + NoteText::tr("Lock %1").arg(markdownCode(shortKeyText(seen.key))) + u"\n\n";
     const auto line = [&note](const QString& subject, const QString& text) { note += noteLine(subject, text); };
     line(NoteText::tr("Seen:"), instantText(facts.nowMs));
     if (facts.unansweredMs > 0)
@@ -333,7 +338,11 @@ QString incidentNote(const IncidentFacts& facts)
     for (const NotedHold& hold : facts.holds)
         note += QStringLiteral("- ") + holdLine(hold, seen) + u'\n';
     note += QStringLiteral("\n### ") + NoteText::tr("What was done") + u"\n\n";
-    return note + actLines(facts);
+
+    QStringList servers { seen.node, facts.connectionName };
+    for (const NodeLook& node : seen.nodes)
+        servers += node.node;
+    return withShortKeys(note + actLines(facts), { seen.key }, servers);
 }
 
 } // namespace lockscope

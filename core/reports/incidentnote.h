@@ -46,7 +46,8 @@ void addRecordedFacts(IncidentFacts& facts, const QString& recording);
 
 /// The newest actions on this key, on any server and in any database.
 [[nodiscard]] AuditQuery incidentActs(const QByteArray& key);
-/// Markdown, in the language of the program. What others wrote stays text in it: no markup, no link, no mention.
+/// Markdown, in the language of the program, with the short form of the key. What others wrote stays text in it: no
+/// markup, no link, no mention.
 [[nodiscard]] QString incidentNote(const IncidentFacts& facts);
 
 /// Text that may quote others, as Markdown that shows all of it. It becomes code if `isCode` is set, or if anything in

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/recordingjson.h"
 
+#include "recording/historytext.h"
 #include "recording/recordedcoverage.h"
 #include "recording/restoredholds.h"
 #include "reports/coveragejson.h"
@@ -86,8 +87,7 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
         json.field("db", name.database);
         json.field("node", history.nodes.value(name.node));
         json.fieldOrNull("family", QString::fromUtf8(name.family));
-        json.fieldOrNull(
-            "token_fingerprint", held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token).mid(1)));
+        json.fieldOrNull("token_fingerprint", holderFingerprint(holder));
         if (!holder.tokenPrefix.isEmpty())
             json.bytes("token_prefix", holder.tokenPrefix);
         json.beginObject("owner");

@@ -4,10 +4,14 @@
 #include "assessment/advice/contentioncause.h"
 #include "assessment/traceproblems.h"
 #include "base/clock.h"
+#include "base/text/shortkey.h"
+#include "locks/evidence/contention.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/tracetext.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -61,19 +65,53 @@ QString traceTreeHtml(const TraceReport& report)
     return html;
 }
 
+QByteArrayList contendedKeysOf(const Contention* contention)
+{
+    QByteArrayList keys;
+    for (qsizetype i = 0; contention && i < contention->groups.size(); ++i)
+        keys += contention->groups[i].topKey.key;
+    return keys;
+}
+
+QByteArrayList tracedKeysOf(const TraceReport& report)
+{
+    QByteArrayList keys = contendedKeysOf(report.contention.get());
+    for (const TracedLock& lock : report.locks)
+        keys += lock.key;
+    for (const TraceFinding& finding : report.findings)
+        keys += finding.keys;
+    return keys;
+}
+
 } // namespace
+
+QByteArrayList reportedKeysOf(const ProblemReport& report)
+{
+    // A report names only the first keys of a problem.
+    constexpr qsizetype mostNamedKeys = 200;
+    QByteArrayList keys = contendedKeysOf(report.contention.get());
+    for (const Problem& problem : report.problems) {
+        keys += problem.keys.mid(0, mostNamedKeys);
+        for (size_t i = 0; i < std::min(problem.locks.size(), size_t(mostNamedKeys)); ++i)
+            keys += problem.locks[i]->key;
+    }
+    for (const GroupSummary& group : report.groups)
+        keys << group.keys << (group.pattern.contains('*') ? QByteArray() : group.pattern);
+    return keys;
+}
 
 QString htmlElement(const char* tag, const QString& text, const QString& attributes)
 {
     return QStringLiteral("<%1%2>%3</%1>\n").arg(QLatin1StringView(tag), attributes, text.toHtmlEscaped());
 }
 
-QByteArray htmlReportPage(const QString& title, const QString& body)
+QByteArray htmlReportPage(
+    const QString& title, const QString& body, const QByteArrayList& keys, const QStringList& servers)
 {
     const QString page = u"<!DOCTYPE html>\n<html><head><meta charset=\"utf-8\">\n" + htmlElement("title", title)
         + u"<style>" + QLatin1StringView(tracePageStyle) + u"</style></head><body>\n" + htmlElement("h1", title) + body
         + u"</body></html>\n";
-    return page.toUtf8();
+    return htmlWithShortKeys(page, keys, servers).toUtf8();
 }
 
 QByteArray traceToHtml(const TraceReport& report) { return traceToHtml(report, problemsBeyondFindings(report)); }
@@ -99,7 +137,8 @@ QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further)
             + traceTreeHtml(report);
     for (const QString& note : report.notes)
         html += htmlElement("p", note);
-    return htmlReportPage(QCoreApplication::translate("lockscope::Trace", "Lockscope trace"), html);
+    return htmlReportPage(QCoreApplication::translate("lockscope::Trace", "Lockscope trace"), html,
+        tracedKeysOf(report) + reportedKeysOf(further), report.nodes);
 }
 
 } // namespace lockscope

@@ -14,7 +14,11 @@ struct ProblemReport;
 
 /// One element with escaped text. `attributes` is markup that begins with a space.
 [[nodiscard]] QString htmlElement(const char* tag, const QString& text, const QString& attributes = {});
-/// A page in the style of the trace report. `body` is markup.
-[[nodiscard]] QByteArray htmlReportPage(const QString& title, const QString& body);
+/// A page in the style of the trace report. `body` is markup. `keys` get their short form, and any other long random
+/// text is shortened, except in the names of `servers`.
+[[nodiscard]] QByteArray htmlReportPage(
+    const QString& title, const QString& body, const QByteArrayList& keys = {}, const QStringList& servers = {});
+/// The keys that the texts about these problems and groups can name.
+[[nodiscard]] QByteArrayList reportedKeysOf(const ProblemReport& report);
 
 } // namespace lockscope

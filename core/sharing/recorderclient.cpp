@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "sharing/recorderclient.h"
 
+#include "alerts/alertsetting.h"
 #include "base/files/savefile.h"
 #include "connections/kubeaccess.h"
 #include "locks/status/serverlineage.h"
@@ -35,6 +36,8 @@ void rebuildAlertCommands(AlertState& state, const CommandTarget& target)
         (notice.keyCount > 1 ? diagnose.inScope() : diagnose.key(worst.key)).database(worst.database);
         if (isDiagnosable)
             notice.diagnose = diagnose.text(target);
+        if (!notice.evidence.endsWith(target.passwordCommandAdvice()))
+            addPasswordCommandAdvice(notice, target);
     }
 }
 
@@ -210,7 +213,7 @@ void RecorderClient::fetchAlerts(const CommandTarget& target, Handler<Alerts> do
         state->isWatched = deployment().evaluatesAlerts;
         if (state->savedMs > 0)
             state->savedMs -= m_clockOffset.count(); // its age decides whether the state is current
-        rebuildAlertCommands(*state, target);
+        rebuildAlertCommands(*state, target.forOthers());
         return readSilences(files, QDateTime::currentMSecsSinceEpoch() + m_clockOffset.count())
             .map([&state](const QList<Silence>& silences) {
                 return Alerts { *state, silences };

@@ -5,6 +5,7 @@
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
 #include "base/text/letters.h"
+#include "base/text/shortkey.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "table/brieflocks.h"
@@ -105,6 +106,8 @@ LockFilter::Term LockFilter::comparisonTerm(const FilterClause& clause)
 LockFilter::Term LockFilter::keyTerm(const FilterClause& clause)
 {
     const QByteArray typed = clause.value.toUtf8();
+    if (isShortKey(typed))
+        return { .kind = Term::Kind::KeyGlob, .bytes = candidatesOfShortened(typed), .shown = typed };
     if (clause.op == FilterOperator::Exact)
         return { .kind = Term::Kind::KeyExact, .bytes = {}, .exact = ExactPattern(clause.value) };
     if (isShortened(typed))
@@ -142,6 +145,8 @@ LockFilter::Term LockFilter::termOf(const FilterClause& clause)
     using Kind = Term::Kind;
     switch (clause.field) {
     case FilterField::Text:
+        if (isShortKey(clause.value.toUtf8()))
+            return keyTerm(clause);
         if (isGlob(clause.value))
             return { Kind::KeyGlob, patternOfTyped(clause.value.toUtf8()) };
         return textTerm(Kind::Text, clause.value);
@@ -290,7 +295,7 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
     case Term::Kind::HolderExact:
         return holdsForText(term, record);
     case Term::Kind::KeyGlob:
-        return matchesAnyCase(term.bytes, record.key)
+        return (!isShortKey(term.shown) && matchesAnyCase(term.bytes, record.key))
             || (!term.shown.isEmpty() && isShortenedFrom(term.shown, record.key));
     case Term::Kind::KeyExact:
         return term.exact.matches(record.key);

@@ -4,6 +4,7 @@
 #include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 #include "table/filtersyntax.h"
 #include "table/lockfilter.h"
 #include "table/lockorder.h"
@@ -80,8 +81,9 @@ void searchLocks(LockSearch& search)
     std::vector<RankedLock> nearest; // a heap, the farthest on top
     visitRows(*search.rows, search.cancelled.get(), [&](const SharedLock& lock) {
         // A key with blanks in it is no list of words.
+        const bool isNamed = readings.contains(lock->key) || isShortKeyOf(readings.first(), lock->key);
         const int distance = filter.accepts(*lock, search.now) ? distanceOf(*lock, readings)
-            : readings.contains(lock->key)                     ? 0
+            : isNamed                                          ? 0
             : matchOf(name, *lock).fit == NameFit::Words       ? distanceOfName
                                                                : -1;
         if (distance < 0)

@@ -22,7 +22,7 @@ QString shown(const QString& text) { return displayText(text.toUtf8()); }
 QString fingerprints(const AuditEntry& entry)
 {
     if (entry.outcomeFingerprint.isEmpty() || entry.outcomeFingerprint == entry.tokenFingerprint)
-        return entry.tokenFingerprint.isEmpty() && entry.key.size() > 0 ? AuditDetails::tr("any")
+        return entry.tokenFingerprint.isEmpty() && entry.key.size() > 0 ? AuditDetails::tr("not recorded")
                                                                         : entry.tokenFingerprint;
     if (entry.tokenFingerprint.isEmpty())
         return entry.outcomeFingerprint;

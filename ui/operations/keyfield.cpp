@@ -4,6 +4,7 @@
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 
@@ -131,6 +132,8 @@ void KeyField::lookForShortened()
                     tr("%Ln locks match this truncated name. Type the full key.", nullptr, int(keys.size())));
             else if (keys.size() == 1)
                 settle(keys.first(), noteOf(keys.first()));
+            else if (isShortKey(m_typed))
+                settle(std::nullopt, tr("No lock has this short form. If the lock is free, type its whole key."));
             else
                 settle(m_typed, tr("No lock matches this truncated name. The name will be used exactly as typed."));
         });

@@ -10,6 +10,7 @@
 #include "common/widgets/plaintip.h"
 #include "locks/lockage.h"
 #include "past/pasttext.h"
+#include "recording/historytext.h"
 #include "reports/diagnosis/holdchart.h"
 
 #include <algorithm>
@@ -229,7 +230,9 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
         return held.isUnread ? tr("unknown") : holder.isEmpty() ? unknownFigure() : holder;
     }
     case Token:
-        return held.holder == 0 ? tr("unknown") : presentable(QString::fromLatin1(shownPrint(held.holder)));
+        return holderFingerprint(history.holderOf(held)).isEmpty()
+            ? tr("unknown")
+            : presentable(QString::fromLatin1(shownPrint(held.holder)));
     case Ended:
         return shownEndText(history, held);
     case Renewals:

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "families/model/ownerhints.h"
+#include "recording/historytext.h"
 
 #include <QCoreApplication>
 
@@ -61,7 +62,8 @@ QString recordedHolderTip(const HistoryHolder& holder)
     QStringList lines { ownerText(holder.owner) };
     if (!holder.tokenPrefix.isEmpty())
         lines += PastText::tr("Token prefix: %1").arg(displayText(holder.tokenPrefix));
-    lines += PastText::tr("Token fingerprint: %1").arg(QString::fromLatin1(shownPrint(holder.token)));
+    if (!holderFingerprint(holder).isEmpty())
+        lines += PastText::tr("Token fingerprint: %1").arg(QString::fromLatin1(shownPrint(holder.token)));
     for (const OwnerHint& hint : holder.owner) {
         if (hint.name == "created_at")
             lines += PastText::tr("Token created: %1").arg(hint.value);

@@ -5,6 +5,7 @@
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "common/lanepainter.h"
 #include "common/selectedperiod.h"
 #include "common/style/theme.h"
@@ -65,7 +66,8 @@ QString storyLaneName(const QList<StoryLane>& lanes, qsizetype position)
 /// What distinguishes the lock of this event from the story's other locks; empty if nothing does.
 QString storyLockLabel(const StoryEvent& event, bool hasSeveralKeys)
 {
-    return displayText(hasSeveralKeys ? event.key : event.field);
+    // An exported page contains this picture.
+    return hasSeveralKeys ? shortKeyText(event.key) : displayText(event.field);
 }
 
 /// The span that is nearest to the visible period; null if the lane has one within that period.

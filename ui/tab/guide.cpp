@@ -5,6 +5,7 @@
 #include "base/async/workerpool.h"
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 #include "connections/connector.h"
@@ -208,7 +209,7 @@ void Guide::goOn()
     const QByteArrayList readings = std::exchange(m_sought, {});
     findRow(readings, [this, readings](LockId id) {
         if (!id.isValid())
-            return look(readings);
+            return isShortKey(readings.first()) ? lookForWholeKey(readings.first()) : look(readings);
         endSearch();
         showLock(id);
     });
@@ -224,8 +225,31 @@ void Guide::findRow(const QByteArrayList& readings, std::function<void(LockId)> 
             if (visit != m_visit)
                 return;
             const SharedLock lock = done.locks.empty() ? SharedLock() : done.locks.front();
-            const bool isIt = lock && readings.contains(lock->key) && (m_database < 0 || lock->database == m_database);
+            const bool isKey = lock && (readings.contains(lock->key) || isShortKeyOf(readings.first(), lock->key));
+            const bool isIt = isKey && (m_database < 0 || lock->database == m_database);
             found(isIt ? lock->id : LockId());
+        });
+}
+
+/// A link can arrive before the first scan has ended, and its key may be in no list.
+void Guide::lookForWholeKey(const QByteArray& shortKey)
+{
+    if (!m_session.deployment())
+        return;
+    onFinished(m_session.deployment()->findKeys({ shortKey, LockQuery::Kind::Key }, shortKeySearchLimit), this,
+        [this, shortKey, visit = m_visit](const Result<FoundKeys>& found) {
+            if (visit != m_visit)
+                return;
+            if (found && !found->matches.isEmpty()) {
+                m_sought = { found->matches.first().key };
+                return m_sought.first() == shortKey ? look(std::exchange(m_sought, {})) : goOn();
+            }
+            if (found && found->isComplete)
+                return look({ shortKey });
+            endSearch();
+            m_notice.showMessage(Tone::Warning,
+                tr("Lockscope could not scan all keys for %1. Search for the whole key instead.")
+                    .arg(displayText(shortKey, longestGuideText)));
         });
 }
 

@@ -48,6 +48,7 @@ private:
     void goOn();
     void endSearch();
     void findRow(const QByteArrayList& readings, std::function<void(LockId)> found);
+    void lookForWholeKey(const QByteArray& shortKey);
     void look(const QByteArrayList& readings);
     void showMissing(const QByteArray& key, qint32 database);
     void showUnlisted(const LockInspection& seen);

@@ -3,6 +3,7 @@
 #include "base/durationtext.h"
 #include "base/randomtoken.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
 #include "cli/options/unitoptions.h"
 #include "cli/output/granttext.h"
@@ -10,6 +11,7 @@
 #include "cli/session/progress.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
+#include "cli/session/shortkeys.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "families/ownlockplan.h"
@@ -141,6 +143,8 @@ Status AcquireCommand::takeRest(const QStringList& rest)
 
 Result<int> AcquireCommand::run(Session& session)
 {
+    if (isShortKey(invocation().key()) && !invocation().isKeyExact)
+        return unknownShortKey(invocation().key());
     session.signalWatcher().catchUserSignals();
     if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());

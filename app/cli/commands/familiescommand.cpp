@@ -3,10 +3,12 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
 #include "cli/output/locktext.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
+#include "cli/session/shortkeys.h"
 #include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
@@ -265,6 +267,12 @@ Result<int> FamiliesCommand::markKey(Session& session) const
 
 Result<int> FamiliesCommand::run(Session& session)
 {
+    if (m_markedKey && isShortKey(*m_markedKey)) {
+        const Result<std::optional<QByteArray>> whole = findWholeKey(session, *m_markedKey);
+        if (!whole || !*whole)
+            return whole ? unknownShortKey(*m_markedKey) : fail(whole.error());
+        m_markedKey = *whole;
+    }
     if (m_markedKey)
         return markKey(session);
     Result<FamilyOverview> overview = readOverview();

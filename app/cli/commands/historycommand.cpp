@@ -16,12 +16,14 @@
 #include "cli/session/historysearch.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
+#include "families/guessablevalue.h"
 #include "memory/auditbook.h"
 #include "memory/incidenthistory.h"
 #include "memory/memoryfiles.h"
 #include "memory/recordingplace.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
+#include "recording/historytext.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 #include "recording/restoredholds.h"
@@ -97,6 +99,8 @@ QString holderCell(const HistoryHolder& holder)
 {
     const QString print = QString::fromLatin1(shownPrint(holder.token));
     const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
+    if (holderFingerprint(holder).isEmpty())
+        return known;
     return known.isEmpty() ? print : QString(known + QLatin1Char(' ') + print);
 }
 
@@ -194,6 +198,14 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
         session.note(Cli::tr(
             "--holder can match part of a token only if the recording was made with the --token-prefix option"));
     session.note(coveredText(history, query.sinceMs));
+}
+
+/// An empty answer would otherwise mean that this holder had no lock.
+void noteUnrecordedValue(Session& session, const QString& holder)
+{
+    if (isShortNumber(holder.toUtf8()))
+        session.complain(Cli::tr("--holder cannot match a value of four to eight digits: it may be a login code, so no "
+                                 "fingerprint of it is recorded. Search for the lock's key instead"));
 }
 
 /// An export stores its selection, so that has to be a list of patterns instead of a search.
@@ -318,7 +330,8 @@ HistoryCommand::HistoryCommand()
     add({ "incidents", "", Cli::tr("list past problems with their holders, waiters and endings"), flag(m_incidents) });
     add({ "actions", "", Cli::tr("list the actions that operators have announced"), flag(m_actions) });
     add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
-    add({ "hide-names", "", Cli::tr("anonymize keys, holders and servers in the --out file"), flag(m_hidesNames) });
+    add({ "hide-names", "", Cli::tr("anonymize keys, holders, fingerprints and servers in the --out file"),
+        flag(m_hidesNames) });
 }
 
 Status HistoryCommand::check()
@@ -560,6 +573,7 @@ Result<int> HistoryCommand::run(Session& session)
 {
     HistoryQuery query = pastQuery(invocation());
     query.holder = m_holder;
+    noteUnrecordedValue(session, m_holder);
     query.sinceMs = m_since.value_or(0);
     query.untilMs = m_until.value_or(query.untilMs);
     if (!invocation().arguments.isEmpty())

@@ -3,6 +3,7 @@
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/terminalstyle.h"
@@ -58,6 +59,15 @@ SharedLock readLockAfterTrace(Session& session, const InspectRequest& request)
     return isHeld ? SharedLock(assessedRecordOf(*key)) : SharedLock();
 }
 
+/// A key that was free when the trace began, or is in a capture, may be known only by its short form.
+void takeWholeKey(TraceScope& scope, const TraceReport& report)
+{
+    for (const TracedLock& lock : report.locks) {
+        if (scope.key && isShortKeyOf(*scope.key, lock.key))
+            scope.key = lock.key;
+    }
+}
+
 /// The locks that were read apart from the trace, with its evidence: the traced key, or else those of the scan.
 std::vector<SharedLock> locksBesideTrace(Session& session, const TraceRequest& request)
 {
@@ -95,6 +105,7 @@ class TraceCommand final : public Command {
 public:
     TraceCommand();
     [[nodiscard]] Status check() override;
+    [[nodiscard]] bool findsKeysOnServer() const override { return !m_input; }
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:
@@ -175,8 +186,10 @@ Result<int> TraceCommand::run(Session& session)
         return traceServer(session);
     const Result<TraceReport> report
         = analyseCapture(*m_input, m_request.scope, [&session] { return session.hearsSignal(); });
+    if (report)
+        takeWholeKey(m_request.scope, *report);
     if (report && m_showsCommands)
-        CommandFollower(session, invocation().key()).finish(*report);
+        CommandFollower(session, m_request.scope.key.value_or(QByteArray())).finish(*report);
     return report ? present(session, *report, problemsBeyondFindings(*report)) : fail(report.error());
 }
 
@@ -249,6 +262,7 @@ Result<int> TraceCommand::traceServer(Session& session)
         return isUnsafeTrace(report.error()) ? Result<int>(refuseTrace(session, report.error().detail))
                                              : fail(report.error());
 
+    takeWholeKey(m_request.scope, *report);
     const EvidenceMoment end = EvidenceMoment::of(SystemClock::instance());
     const ProblemReport further = problemsBeyondFindings(*report, locksBesideTrace(session, m_request), end);
     if (m_request.scope.key && further.problems.empty()

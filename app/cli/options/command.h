@@ -62,6 +62,8 @@ public:
     [[nodiscard]] virtual QStringList missing() const { return {}; }
     /// Patterns that somebody may have mistyped.
     [[nodiscard]] virtual QList<QByteArray> globs() const { return m_invocation.deployment.watch.matches; }
+    /// Whether the short form of a key is looked up on the server before run().
+    [[nodiscard]] virtual bool findsKeysOnServer() const { return m_facts.group != CommandGroup::Past; }
     /// Answers the exit status, or the error that is told.
     [[nodiscard]] virtual Result<int> run(Session& session) = 0;
 

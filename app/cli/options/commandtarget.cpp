@@ -77,6 +77,7 @@ CommandTarget commandTarget(const Invocation& invocation)
         addCredentials(target, invocation);
     if (target.hasServer())
         target.savedName = typed.connection.value_or(QString());
+    target.isOnScreen = true;
     target.environment = invocation.deployment.environment;
     target.timeout = typed.timeout.value_or(Milliseconds(0));
     // A recorder's --read-only restricts the recorder, not the operator who runs an alert's command. The settings of a

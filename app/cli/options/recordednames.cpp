@@ -2,6 +2,7 @@
 #include "cli/options/recordednames.h"
 
 #include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 #include "cli/options/option.h"
 #include "cli/options/rawargument.h"
 
@@ -63,7 +64,8 @@ void resolveRecordedHolder(Recording& recording, HistoryQuery& query)
 
 Status resolveRecordedNames(Recording& recording, HistoryQuery& query, bool isKeyExact)
 {
-    if (const Status resolved = isKeyExact ? Status() : resolveRecordedKey(recording, query); !resolved)
+    const bool hasOneReading = isKeyExact && !isShortKey(query.key.value_or(QByteArray()));
+    if (const Status resolved = hasOneReading ? Status() : resolveRecordedKey(recording, query); !resolved)
         return resolved;
     resolveRecordedHolder(recording, query);
     return {};

@@ -4,6 +4,7 @@
 #include "base/config/typedbytes.h"
 #include "base/randomtoken.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "cli/options/option.h"
 #include "families/model/serialisedtext.h"
 #include "locks/fencing.h"
@@ -61,7 +62,8 @@ Status findTypedKey(Session& session)
 {
     const QByteArray typed = session.invocation().key();
     const QByteArrayList readings = readingsOf(typed);
-    if (session.invocation().isKeyExact || (readings.size() == 1 && !isShortened(typed)))
+    // findWholeKeys() has already searched for a short form.
+    if (session.invocation().isKeyExact || isShortKey(typed) || (readings.size() == 1 && !isShortened(typed)))
         return {};
     for (const QByteArray& reading : readings) {
         const Result<LockInspection> seen = session.await(session.deployment().inspect({ reading }));

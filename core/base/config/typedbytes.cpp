@@ -4,6 +4,7 @@
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
 #include "base/text/letters.h"
+#include "base/text/shortkey.h"
 #include "base/text/urlpasswords.h"
 
 #include <QCryptographicHash>
@@ -196,6 +197,8 @@ bool isShortenedFrom(const QByteArray& typed, const QByteArray& bytes)
 {
     if (!isShortened(typed))
         return false;
+    if (isShortKey(typed))
+        return isShortKeyOf(typed, bytes);
     const QByteArray whole = displayText(bytes).toUtf8();
     // The bytes may contain ellipses of their own, so each one is tried as the cut.
     for (qsizetype at = typed.indexOf(ellipsis); at >= 0; at = typed.indexOf(ellipsis, at + 1)) {

@@ -28,7 +28,7 @@ namespace lockscope {
 /// The same the other way round, without a blank outside of quotes.
 [[nodiscard]] QString typedPattern(const QByteArray& pattern);
 
-/// Whether displayText() has left something out: the middle, for an ellipsis, or the password of a URL.
+/// Whether displayText() or shortKeyText() has left something out: a part, for an ellipsis, or the password of a URL.
 [[nodiscard]] bool isShortened(const QByteArray& typed);
 [[nodiscard]] bool isShortenedFrom(const QByteArray& typed, const QByteArray& bytes);
 /// A glob with a star for each part that was left out.

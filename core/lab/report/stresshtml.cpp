@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/shortkey.h"
 #include "base/version.h"
 #include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
@@ -304,7 +305,11 @@ QByteArray programReportToHtml(const ProgramReport& report)
         html += htmlParagraph(line);
     if (!report.checks.isEmpty())
         html += htmlCheckTable(report.checks);
-    return html.toUtf8() + "</body></html>\n";
+
+    QByteArrayList keys;
+    for (const ProgramLock& lock : report.locks)
+        keys += lock.key;
+    return htmlWithShortKeys(html + u"</body></html>\n", keys).toUtf8();
 }
 
 } // namespace lockscope

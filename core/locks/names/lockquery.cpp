@@ -2,6 +2,7 @@
 #include "locks/names/lockquery.h"
 
 #include "base/text/globpattern.h"
+#include "base/text/shortkey.h"
 
 namespace lockscope {
 
@@ -14,12 +15,13 @@ LockQuery::LockQuery(const QByteArray& text, Kind kind)
 
 LockQuery LockQuery::ofArgument(const QByteArray& text)
 {
-    return { text, text.contains('*') ? Kind::Pattern : Kind::KeyOrName };
+    return { text, text.contains('*') || isShortKey(text) ? Kind::Pattern : Kind::KeyOrName };
 }
 
 NameFit LockQuery::fit(QByteArrayView key) const
 {
-    if (key == QByteArrayView(m_text) || (m_kind == Kind::Pattern && globMatches(m_text, key)))
+    const bool isMeant = key == QByteArrayView(m_text) || isShortKeyOf(m_text, key);
+    if (isMeant || (m_kind == Kind::Pattern && globMatches(m_text, key)))
         return NameFit::Words;
     return m_name.fit(key);
 }

@@ -5,6 +5,8 @@
 
 #include <QString>
 
+#include <chrono>
+
 namespace lockscope {
 
 /// The locks that an operator asks about. An immutable value, for any thread.
@@ -18,7 +20,7 @@ public:
     };
 
     LockQuery(const QByteArray& text, Kind kind);
-    /// A pattern if the argument contains `*`, and otherwise KeyOrName.
+    /// A pattern if the argument contains `*` or is the short form of a key, and otherwise KeyOrName.
     [[nodiscard]] static LockQuery ofArgument(const QByteArray& text);
 
     [[nodiscard]] const QByteArray& text() const { return m_text; }
@@ -28,7 +30,7 @@ public:
     [[nodiscard]] const NameQuery& name() const { return m_name; }
     /// Whether the query can mean exactly this key.
     [[nodiscard]] bool isKey(QByteArrayView key) const { return m_kind != Kind::Name && key == QByteArrayView(m_text); }
-    /// The exact key and the keys of a pattern fit as NameFit::Words.
+    /// The exact key, the key of a short form and the keys of a pattern fit as NameFit::Words.
     [[nodiscard]] NameFit fit(QByteArrayView key) const;
 
 private:
@@ -36,6 +38,9 @@ private:
     Kind m_kind;
     NameQuery m_name;
 };
+
+/// The limit of a search for the key of a short form. Its scan usually ends far sooner, at that key.
+inline constexpr std::chrono::minutes shortKeySearchLimit { 10 };
 
 /// A key that a LockQuery has found. A value.
 struct LockMatch {

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
 #include "families/familyregistry.h"
+#include "families/guessablevalue.h"
 #include "families/model/ownerfield.h"
 #include "families/publictoken.h"
 #include "operations/execute/announcer.h"
@@ -87,7 +88,7 @@ AuditIntent intentFor(const ForceReleaseTarget& target, const ForceReleaseReques
     const QLatin1StringView family = FamilyRegistry::instance().name(target.family);
     intent.family = QByteArray(family.data(), family.size());
     intent.key = target.key;
-    intent.tokenFingerprint = target.anyToken ? QString() : tokenFingerprint(target.expectedToken);
+    intent.tokenFingerprint = target.anyToken ? QString() : auditedFingerprint(target.expectedToken);
     intent.reason = request.reason;
     intent.ticket = request.ticket;
     intent.batch = request.batch;
@@ -135,7 +136,7 @@ AuditOutcome outcomeOf(
     outcome.intentId = intentId;
     const QLatin1StringView name = releaseOutcomeName(result.outcome);
     outcome.outcome = QByteArray(name.data(), name.size());
-    outcome.tokenFingerprint = result.token.isEmpty() ? QString() : tokenFingerprint(result.token);
+    outcome.tokenFingerprint = auditedFingerprint(result.token);
     outcome.error = result.error ? errorMessage(*result.error) : QString();
     if (removedUnsavedValue(result.outcome, result.token, saved))
         outcome.error = unsavedValueNote;

@@ -9,15 +9,20 @@ namespace lockscope {
 
 namespace {
 
-/// If the log has no token, the worst case is assumed.
+/// If the log has no token, the worst case is assumed. That is no short number, whose fingerprint is never logged.
 QByteArray savedTokenOrCode(const AuditEntry& entry)
 {
-    const std::optional<SavedTtl> ttlChange = decodeSavedTtl(entry.shortSavedValue);
-    const QByteArray token = ttlChange ? ttlChange->token : dumpedString(entry.shortSavedValue);
-    return token.isEmpty() ? QByteArrayLiteral("593017") : token;
+    const QByteArray token = savedTokenOf(entry);
+    return token.isEmpty() ? QByteArrayLiteral("K7Q2-9XPA") : token;
 }
 
 } // namespace
+
+QByteArray savedTokenOf(const AuditEntry& entry)
+{
+    const std::optional<SavedTtl> ttlChange = decodeSavedTtl(entry.shortSavedValue);
+    return ttlChange ? ttlChange->token : dumpedString(entry.shortSavedValue);
+}
 
 AuditEntry withoutSecretFingerprints(AuditEntry entry)
 {

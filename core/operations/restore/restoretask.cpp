@@ -30,6 +30,18 @@ struct RestoreText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Restore)
 };
 
+QString publicFingerprintOf(const RestoreResult& result)
+{
+    return result.mayBeSecret ? QString() : result.tokenFingerprint;
+}
+
+/// The log has no fingerprint of a short number, but it has the value.
+QString savedTokenFingerprint(const AuditEntry& entry)
+{
+    const QByteArray token = savedTokenOf(entry);
+    return token.isEmpty() ? QString() : tokenFingerprint(token);
+}
+
 /// The audit log has only the fingerprint of the token that a restore writes.
 std::optional<QByteArray> tokenWithFingerprint(const LockInspection& seen, const QString& fingerprint)
 {
@@ -130,6 +142,8 @@ void RestoreTask::start()
     m_result.isOneHolder = m_holder.has_value();
     m_result.isTtlChange = m_ttlChange.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
+    if (m_result.tokenFingerprint.isEmpty())
+        m_result.tokenFingerprint = savedTokenFingerprint(entry);
     const AuditEntry published = withoutSecretFingerprints(entry);
     m_result.mayBeSecret = published.tokenFingerprint.isEmpty() && published.outcomeFingerprint.isEmpty();
     m_result.server = m_target.here.server;
@@ -408,7 +422,7 @@ void RestoreTask::record(qint64 ttlMs)
     intent.action = auditaction::restore;
     intent.family = entry.family.toUtf8();
     intent.key = entry.key;
-    intent.tokenFingerprint = m_result.tokenFingerprint;
+    intent.tokenFingerprint = publicFingerprintOf(m_result);
     intent.reason = reason();
     intent.ticket = entry.ticket;
     intent.type = entry.type.toUtf8();
@@ -438,7 +452,8 @@ void RestoreTask::claim(qint64 intentId)
                                      RestoreText::tr("entry %1 is already being restored by entry %2")
                                          .arg(old->entry.id)
                                          .arg(old->restoreSentBy));
-        self->m_steps.recordEnding({ { intentId, "not_sent", self->m_result.tokenFingerprint, errorMessage(error) } },
+        self->m_steps.recordEnding(
+            { { intentId, "not_sent", publicFingerprintOf(self->m_result), errorMessage(error) } },
             [self, error](const Status& /*written*/) {
                 if (self)
                     self->finish(fail(error));
@@ -534,7 +549,7 @@ Announcement RestoreTask::announcement() const
     message.reason = reason();
     message.ticket = m_old.entry.ticket;
     if (m_result.outcome == RestoreOutcome::Restored)
-        message.locks = { { m_result.key, m_result.mayBeSecret ? QString() : m_result.tokenFingerprint } };
+        message.locks = { { m_result.key, publicFingerprintOf(m_result) } };
     return message;
 }
 
@@ -555,7 +570,7 @@ void RestoreTask::complete()
     outcome.intentId = m_result.restoreId;
     const QLatin1StringView name = restoreOutcomeName(m_result.outcome);
     outcome.outcome = QByteArray(name.data(), name.size());
-    outcome.tokenFingerprint = m_result.tokenFingerprint;
+    outcome.tokenFingerprint = publicFingerprintOf(m_result);
     outcome.error = m_result.error ? errorMessage(*m_result.error) : QString();
     // What one server says is the result itself.
     if (m_result.nodes.size() == 1)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/search/eventstory.h"
 
+#include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 
 namespace lockscope {
@@ -27,7 +28,7 @@ StoryStep storyStepOf(HoldEnd end)
 
 QString storyHolderName(const PublicToken& token)
 {
-    return token ? holderText({ tokenPrintOf(token.bytes()), token.ownerHints() }) : QString();
+    return token ? holderText({ tokenPrintOf(token.bytes()), token.ownerHints() }) : ownerText(token.ownerHints());
 }
 
 LockStory storyOf(const LockEvent& event)

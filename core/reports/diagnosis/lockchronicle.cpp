@@ -10,6 +10,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "recording/historytext.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/holdchart.h"
@@ -674,14 +675,21 @@ QByteArray chronicleFileContents(
     const LockChronicle& chronicle, const QString& title, const QByteArray& png, const QString& fileName)
 {
     const QString events = storyLines(chronicle.story, chronicle.story.size()).join(u'\n');
-    if (!fileName.endsWith(u".html", Qt::CaseInsensitive) && !fileName.endsWith(u".htm", Qt::CaseInsensitive))
-        return QStringList { title, chronicle.sentence, events, chronicle.fix }.join(u"\n\n").trimmed().toUtf8() + '\n';
+    QByteArrayList keys;
+    for (const StoryEvent& event : chronicle.story)
+        keys += event.key;
+    const auto shortened = [&keys](const QString& text) { return withShortKeys(text, keys); };
+    if (!fileName.endsWith(u".html", Qt::CaseInsensitive) && !fileName.endsWith(u".htm", Qt::CaseInsensitive)) {
+        const QString text = QStringList { title, chronicle.sentence, events, chronicle.fix }.join(u"\n\n");
+        return shortened(text).trimmed().toUtf8() + '\n';
+    }
     return QStringLiteral("<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>%1</title>\n"
                           "<body style=\"font-family: sans-serif\">\n<h1>%1</h1>\n<p><strong>%2</strong></p>\n"
                           "<img alt=\"\" style=\"max-width: 100%\" src=\"data:image/png;base64,%3\">\n<p>%4</p>\n"
                           "<pre>%5</pre>\n")
-        .arg(title.toHtmlEscaped(), chronicle.sentence.toHtmlEscaped(), QString::fromLatin1(png.toBase64()),
-            chronicle.fix.toHtmlEscaped(), events.toHtmlEscaped())
+        .arg(shortened(title).toHtmlEscaped(), shortened(chronicle.sentence).toHtmlEscaped(),
+            QString::fromLatin1(png.toBase64()), shortened(chronicle.fix).toHtmlEscaped(),
+            shortened(events).toHtmlEscaped())
         .toUtf8();
 }
 

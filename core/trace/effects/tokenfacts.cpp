@@ -84,13 +84,14 @@ void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view
     if (std::exchange(peer.process, process) == process || process == 0)
         return;
 
-    if (!PublicToken(FamilyId::None, traceBytes(key).toByteArray(), traceBytes(token).toByteArray()))
+    const PublicToken published(FamilyId::None, traceBytes(key).toByteArray(), traceBytes(token).toByteArray());
+    if (!published)
         return;
 
     const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;
-    const QString name = named
-        ? ownerText({ { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } })
-        : uuidProcessOf(traceBytes(token));
+    const QString name = named ? ownerText(published.allowed(
+                             { { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } }))
+                               : uuidProcessOf(traceBytes(token));
     peer.hasSeveralProcesses = peer.hasSeveralProcesses || (!peer.processName.isEmpty() && peer.processName != name);
     peer.processName = name;
 }

@@ -2,6 +2,7 @@
 #include "trace/keys/tracedkeys.h"
 
 #include "base/text/globpattern.h"
+#include "base/text/shortkey.h"
 #include "families/lockrole.h"
 #include "families/model/tokenshape.h"
 #include "locks/names/namewords.h"
@@ -46,7 +47,8 @@ int tracedKeyImportance(const TracedKey& key)
 
 bool isInTraceScope(const TraceScope& scope, qint32 database, const QByteArray& key, const QString& family)
 {
-    return (!scope.key || *scope.key == key) && (scope.databases.isEmpty() || scope.databases.contains(database))
+    const bool isKey = !scope.key || *scope.key == key || isShortKeyOf(*scope.key, key);
+    return isKey && (scope.databases.isEmpty() || scope.databases.contains(database))
         && (scope.matches.isEmpty() || globsMatch(scope.matches, key))
         && (scope.families.isEmpty() || scope.families.contains(family));
 }

@@ -2,6 +2,8 @@
 #include "watch/discovery/keyfinder.h"
 
 #include "base/async/singleshot.h"
+#include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/redissonnames.h"
 #include "redis/link/linkoptions.h"
@@ -95,8 +97,9 @@ void KeyFinder::searchPlace()
         if (reply && reply->bytes() != "none")
             add({ .database = database, .key = m_query.text(), .fit = NameFit::Words, .exists = true });
         // The operator has asked for no scans on the master.
-        if (m_query.name().isEmpty() || m_place.spec.scanOnReplica)
-            return endPlace(m_query.name().isEmpty());
+        const bool needsScan = !m_query.name().isEmpty() || isShortKey(m_query.text());
+        if (!needsScan || m_place.spec.scanOnReplica)
+            return endPlace(!needsScan);
         if (m_isSearching)
             scan();
     });
@@ -143,8 +146,9 @@ void KeyFinder::searchChannels()
 
 void KeyFinder::scan()
 {
-    m_scanner = std::make_unique<Scanner>(
-        *m_connection, SystemClock::instance(), QByteArrayList { m_query.name().serverGlob() });
+    const QByteArray glob
+        = isShortKey(m_query.text()) ? candidatesOfShortened(m_query.text()) : m_query.name().serverGlob();
+    m_scanner = std::make_unique<Scanner>(*m_connection, SystemClock::instance(), QByteArrayList { glob });
     m_scanner->setHandlers(
         [this](QByteArrayView key) {
             if (const NameFit fit = m_query.fit(key); fit != NameFit::None)
@@ -168,6 +172,9 @@ void KeyFinder::add(LockMatch match)
     ++kept;
     if (match.exists)
         m_onKey(match.key);
+    // Only one key has this short form. The scanner cannot be stopped within its own handler.
+    if (m_query.kind() == LockQuery::Kind::Key && isShortKeyOf(m_query.text(), match.key))
+        QTimer::singleShot(0, this, &KeyFinder::finish);
     m_found.matches.append(std::move(match));
 }
 

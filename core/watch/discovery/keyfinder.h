@@ -10,7 +10,7 @@ namespace lockscope {
 
 /// Searches the key names of every database and the channels of waiters, one master and database after the other. It
 /// reads no value, so it changes no idle time. For a LockQuery::Kind::Key, it only tests whether that key exists in the
-/// selected databases. One use. Engine thread.
+/// selected databases, or scans those for the key of a short form. One use. Engine thread.
 class KeyFinder final : public QObject {
 public:
     using KeyHandler = UniqueFunction<void(const QByteArray& key)>;

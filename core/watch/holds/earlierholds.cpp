@@ -6,12 +6,18 @@
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
+#include "families/guessablevalue.h"
 #include "watch/holds/presumedgap.h"
 #include "watch/holds/stoppedholders.h"
 
 namespace lockscope {
 
 namespace {
+
+bool hasEarlierToken(const LockRecord& lock, const LockRecord& earlier)
+{
+    return earlier.token == anyShortNumberPrint ? isShortNumber(lock.token) : hasFingerprint(lock.token, earlier.token);
+}
 
 /// Whether the earlier record knows a greater age, or the exact start of the hold.
 bool knowsMoreOfAge(const LockRecord& earlier, const LockRecord& lock)
@@ -89,7 +95,7 @@ bool provesEarlierAge(const LockRecord& lock, const LockRecord& earlier, const H
 
 bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges accepted)
 {
-    if (!lock.hasToken || !knowsMoreOfAge(earlier, lock) || !hasFingerprint(lock.token, earlier.token))
+    if (!lock.hasToken || !knowsMoreOfAge(earlier, lock) || !hasEarlierToken(lock, earlier))
         return false;
     const HoldIdentity current = holdIdentityOf(lock);
     const HoldIdentity before = earlierIdentityOf(earlier, current);
@@ -131,7 +137,7 @@ SteadyTime linkChangeTime(const LockDoubts& link)
 /// Whether the holder of the earlier hold has this one, and has given no sign of life in between.
 bool hasUnchangedHolder(const LockRecord& lock, const LockRecord& earlier)
 {
-    if (!lock.hasToken || !hasSameExpiry(lock, earlier) || !hasFingerprint(lock.token, earlier.token))
+    if (!lock.hasToken || !hasSameExpiry(lock, earlier) || !hasEarlierToken(lock, earlier))
         return false;
 
     const HoldIdentity current = holdIdentityOf(lock);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
+#include "families/guessablevalue.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
 #include "support/testseed.h"
@@ -35,6 +36,8 @@ private Q_SLOTS:
     void aRecipientIsNoHostWithAnySeparator();
     void randomTokensAreKeptAndShorterCodesAreNot();
     void aRandomPartProtectsNoOtherPart();
+    void fourToEightDigitsAreSecretUnderAnyName();
+    void aLongNumberUnderACredentialsNameIsNoProcess();
 };
 
 void PublicTokenTest::aValueUnderACredentialsName_data()
@@ -72,14 +75,14 @@ void PublicTokenTest::aValueUnderACredentialsName()
     QCOMPARE(token.bytes(), isPublic ? value : QByteArray());
     QCOMPARE(token.fingerprint().isEmpty(), !isPublic);
     QVERIFY(isPublic || token.ownerHints().isEmpty());
-    QVERIFY(plainTokenOf("lock:export", value));
+    QCOMPARE(bool(plainTokenOf("lock:export", value)), !isShortNumber(value));
 }
 
 void PublicTokenTest::aProcessKeepsItsHolderWithAnySeparator()
 {
     for (const char separator : QByteArrayView(":-_|#@./,;")) {
         for (const char* host : { "web-3", "ip-10-0-0-7", "api-7d9c5b6f4-x2kqp", "3f2a9c1b5d4e", "deploy@web-3" }) {
-            for (const char* pid : { "4211", "8123", "730415" }) {
+            for (const char* pid : { "4211", "8123", "73041" }) {
                 const QByteArray value = QByteArrayList { host, pid, "1767225600000" }.join(separator);
                 const PublicToken token = plainTokenOf("lock:sms:15550100", value);
                 QVERIFY2(token, value.constData());
@@ -147,6 +150,41 @@ void PublicTokenTest::aRandomPartProtectsNoOtherPart()
     QCOMPARE(hintNames("lock:export", "\"k3j9x0qz7m2\""), "text");
     QCOMPARE(hintNames("lock:otp:bob", "\"k3j9x0qz7m2\""), "");
     QCOMPARE(hintNames("lock:otp:bob", "web-3:4211"), "host pid");
+}
+
+void PublicTokenTest::fourToEightDigitsAreSecretUnderAnyName()
+{
+    for (const char* key : { "lock:export", "lock:yanzhengma:13800138000", "orders:42" }) {
+        for (const char* code : { "0042", "4242", "730415", "73041598", "\"730415\"", "i:730415;", "s:4:\"4242\";" }) {
+            const PublicToken token = plainTokenOf(key, code);
+            QVERIFY2(token.isSecret() && token.fingerprint().isEmpty() && token.ownerHints().isEmpty(), code);
+        }
+        for (const char* value : { "1", "0", "true", "421", "1767225600", "1767225600000", "1767225600.25" })
+            QVERIFY2(!plainTokenOf(key, value).fingerprint().isEmpty(), value);
+    }
+}
+
+void PublicTokenTest::aLongNumberUnderACredentialsNameIsNoProcess()
+{
+    const QList<std::pair<QByteArray, QString>> hosts { { "worker3:730416", QStringLiteral("worker3") },
+        { "730420@web-3", QStringLiteral("web-3") }, { "web-3:730005", QStringLiteral("web-3") },
+        { "web-3:730415:1767225600000", QStringLiteral("web-3") },
+        { "web-3|730415|1767225600000", QStringLiteral("web-3") }, { "web-3:4211:730415", QStringLiteral("web-3") },
+        { "api-7d9c5b6f4-x2kqp:730415", QStringLiteral("api-7d9c5b6f4-x2kqp") },
+        { R"({"host":"web-3","pid":730415})", QStringLiteral("web-3") }, { "ann.lee:730415", {} },
+        { "bob@example.com:730415", {} } };
+    for (const auto& [value, host] : hosts) {
+        const PublicToken token = plainTokenOf("lock:otp:bob", value);
+        QVERIFY2(token.fingerprint().isEmpty(), value.constData());
+        QCOMPARE(ownerText(token.ownerHints()), host);
+        QVERIFY2(plainTokenOf("lock:export", value), value.constData());
+    }
+
+    const QByteArray random = "web-3:730415:0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90";
+    QVERIFY(!plainTokenOf("lock:otp:bob", random).fingerprint().isEmpty());
+    QCOMPARE(ownerText(plainTokenOf("lock:otp:bob", random).ownerHints()), u"web-3");
+    QCOMPARE(ownerText(plainTokenOf("lock:export", random).ownerHints()), u"web-3 · pid 730415");
+    QVERIFY(plainTokenOf("lock:otp:bob", "3f2a9c123456:4211"));
 }
 
 } // namespace lockscope

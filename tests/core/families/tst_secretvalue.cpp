@@ -52,6 +52,8 @@ private Q_SLOTS:
     void filesKeepOnlyTheFingerprintsOfTokens_data();
     void filesKeepOnlyTheFingerprintsOfTokens();
     void dataUnderAnyNameHasNoStoredAge();
+    void aShortNumberIsRecordedUnderNoName();
+    void aCodeBesideAHostLeavesOnlyTheHost();
 };
 
 void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
@@ -69,7 +71,7 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
     row("login:code:bob", R"({"code":730415})", false);
     row("smsCode:bob", "730415", false);
     row("2fa:bob", "730415", false);
-    row("orders:9e2fa1", "730415", true);
+    row("orders:9e2fa1", "K7Q2-9XPA", true);
     for (const char* key : { "lock:otp:bob", "sms:lock:15550100", "lock:password:2", "PinLock:7", "mutex:smscode:7",
              "lock:verify:code:7", "user:7:2fa:lock", "lock:passwords:7", "otplock:7", "lease:loginCode:7" })
         row(key, "730415", false);
@@ -77,9 +79,9 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
              "lock:OTPcode:1", "lock:userpassword:1", "lock:api_key:1", "lock:one_time_code:1" })
         row(key, "730415", false);
     for (const char* key : { "lock:hotpath:7", "lock:shipping:7", "lock:order:7b2fa4" })
-        row(key, "730415", true);
+        row(key, "K7Q2-9XPA", true);
     for (const char* key : { "lock:order:id:7", "lock:session:7", "lock:login:7", "lock:coupon:code:7", "spinlock:7" })
-        row(key, "730415", true);
+        row(key, "K7Q2-9XPA", true);
     row("lock:password:reset", "9f86d081884c7d659a2feaa0c55ad015", true);
     row("orders:42", "alice", true);
     row("search:index", "worker-3", true);
@@ -108,6 +110,23 @@ void SecretValueTest::dataUnderAnyNameHasNoStoredAge()
     QVERIFY(!isAgeWorthStoring(lock));
     lock.token = "1";
     QVERIFY(isAgeWorthStoring(lock));
+}
+
+void SecretValueTest::aShortNumberIsRecordedUnderNoName()
+{
+    for (const char* key : { "lock:yanzhengma:13800138000", "lock:verify:bob", "lock:export" }) {
+        const LockRecord lock = oldPlainKey(key, "730415");
+        QVERIFY(incidentHoldOf(lock).fingerprint.isEmpty());
+        QCOMPARE(recordedBytesOf(lock), recordedBytesOf(oldPlainKey(key, "4242")));
+        QVERIFY(isAgeWorthStoring(lock));
+    }
+}
+
+void SecretValueTest::aCodeBesideAHostLeavesOnlyTheHost()
+{
+    const QByteArray recorded = recordedBytesOf(oldPlainKey("lock:otp:bob", "web-3:730415"));
+    QCOMPARE(recorded, recordedBytesOf(oldPlainKey("lock:otp:bob", "web-3:555123")));
+    QVERIFY(recorded.contains("web-3"));
 }
 
 } // namespace lockscope

@@ -601,6 +601,10 @@ void RecordingTest::hiddenNamesAreTheSameEverywhere()
     QVERIFY(!all.owners.isEmpty());
     for (const QList<OwnerHint>& owner : all.owners)
         QVERIFY(owner.first().value != QStringLiteral("web-3"));
+    for (const HeldInterval& held : all.intervals) {
+        QVERIFY(held.holder != 0 && held.holder != tokenPrintOf("web-3:1:main"));
+        QCOMPARE(held.holder, all.intervals.front().holder);
+    }
 }
 
 void RecordingTest::noTokenIsInTheFile()

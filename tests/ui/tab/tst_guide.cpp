@@ -37,6 +37,7 @@ private Q_SLOTS:
     void aRowThatComesLaterIsSelected();
     void nobodyHoldsAMissingKey();
     void aLinkToThisServerSelectsTheLock();
+    void aLinkWithAShortKeySelectsOnlyThatLock();
     void aLinkToAStrangeServerAsksFirst();
     void aLinkToASavedServerNeedsNoQuestion();
     void theServerOfTheWindowIsSaved();
@@ -193,6 +194,23 @@ void GuideTest::aLinkToThisServerSelectsTheLock()
     fixture.window.openLink(lockLink(fixture.lastChoice.masters(), 0, QByteArray("a \xff&key=b")));
     QTRY_COMPARE(fixture.window.view()->currentLock(), id);
     QCOMPARE(fixture.fake, before);
+}
+
+void GuideTest::aLinkWithAShortKeySelectsOnlyThatLock()
+{
+    WindowFixture fixture;
+    const QByteArrayList keys { "lock:job:01936c5e-7d3f-7e0a-9c11-5a2b6d7e8f90",
+        "lock:job:01936c5e-7d40-7b21-8e57-c3d41f0a66b2" };
+    const QList<LockId> ids { fixture.fake->put(keys[0], "worker-7:1", 60s),
+        fixture.fake->put(keys[1], "worker-7:2", 60s) };
+    QTRY_VERIFY(fixture.window.model()->record(ids[1]));
+
+    for (const qsizetype i : { 1, 0 }) {
+        const QString text = lockLink(fixture.lastChoice.masters(), 0, keys[i]).text();
+        QVERIFY2(!text.contains(QLatin1StringView(keys[i].right(12))), qPrintable(text));
+        fixture.window.openLink(*parseLockLink(text));
+        QTRY_COMPARE(fixture.window.view()->currentLock(), ids[i]);
+    }
 }
 
 void GuideTest::aLinkToAStrangeServerAsksFirst()
