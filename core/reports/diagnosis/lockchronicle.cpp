@@ -10,6 +10,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "recording/historytext.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/holdchart.h"
