@@ -13,6 +13,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/linebreaks.h"
 #include "cli/output/terminalstyle.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
 #include "sharing/sharesocket.h"
@@ -85,6 +86,7 @@ bool followAddress(Session& session, const Error& error)
         return false;
     session.complain(followedText(*followed, error));
     deployment.specs = { *followed };
+    applySavedProduction(session.invocation());
     return true;
 }
 

@@ -59,6 +59,20 @@ std::optional<Environment> environmentOfWord(const QString& word)
     return other == others.cend() ? environmentByName(small) : std::optional(*other);
 }
 
+/// RedisInsight suggests the tag `environment`, and its older versions have no other field for that.
+Environment environmentOfTags(const QJsonArray& tags)
+{
+    Environment strictest = Environment::Unspecified;
+    for (const QJsonValue& tag : tags) {
+        const ExportFields fields(tag.toObject());
+        const QString key = fields.word({ "key" }).toLower();
+        const Environment named = environmentOfWord(fields.word({ "value" })).value_or(Environment::Unspecified);
+        if (key == u"environment" || key == u"env")
+            strictest = stricterOf(strictest, named);
+    }
+    return strictest;
+}
+
 class ImportedEntryReader {
 public:
     explicit ImportedEntryReader(const QJsonObject& entry)
@@ -155,7 +169,9 @@ void ImportedEntryReader::readSentinelPassword()
         = nodePassword.toUtf8() != m_result.password.reveal() || (!nodeUser.isEmpty() && nodeUser != m_spec.user);
     if (!nodePassword.isEmpty() && !m_result.password.isEmpty() && differ) {
         m_result.sentinelPassword = m_result.password;
-        m_spec.sentinelUser = std::exchange(m_spec.user, {});
+        // Another Redis Desktop Manager sends its only user to the master.
+        if (!m_fields.value({ "sentinelOptions" }).isObject())
+            m_spec.sentinelUser = std::exchange(m_spec.user, {});
     }
     if (!nodePassword.isEmpty())
         m_result.password = Secret(nodePassword.toUtf8());
@@ -243,7 +259,8 @@ void ImportedEntryReader::readGuards()
     const std::optional<Environment> known = environmentOfWord(word);
     if (!word.isEmpty() && !known)
         m_fields.addUnclear("environment", word);
-    connection.environment = known.value_or(Environment::Unspecified);
+    connection.environment
+        = stricterOf(known.value_or(Environment::Unspecified), environmentOfTags(m_fields.value({ "tags" }).toArray()));
     const FieldAnswer readOnly = m_fields.answer({ "connectionReadOnly", "readOnly", "read_only" });
     // Such programs arm nothing: what can do harm begins as read-only.
     connection.readOnly = readOnly == FieldAnswer::Yes || connection.environment == Environment::Production;

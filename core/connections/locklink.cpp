@@ -5,6 +5,7 @@
 #include "connections/savedconnections.h"
 #include "redis/kube/kubetarget.h"
 
+#include <QDir>
 #include <QUrl>
 
 #include <algorithm>
@@ -22,6 +23,18 @@ struct LinkText {
 };
 
 tl::unexpected<Error> badLink(const QString& why) { return fail(ErrorKind::Usage, why); }
+
+/// Equal for the spellings of one address that need no lookup.
+Endpoint comparableEndpoint(Endpoint endpoint)
+{
+    endpoint.host = endpoint.host.toLower();
+    if (endpoint.host.endsWith(u'.'))
+        endpoint.host.chop(1);
+    if (endpoint.host == u"localhost" || endpoint.host == u"::1")
+        endpoint.host = QStringLiteral("127.0.0.1");
+    endpoint.path = QDir::cleanPath(endpoint.path);
+    return endpoint;
+}
 
 /// Where a server is, and nothing that somebody could be harmed by.
 ConnectionSpec addressOf(const ConnectionSpec& spec)
@@ -151,7 +164,9 @@ bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& 
 {
     for (const ConnectionSpec& ours : one) {
         for (const ConnectionSpec& theirs : other) {
-            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
+            const auto isShared = [&theirs](const Endpoint& endpoint) {
+                return containsBy(theirs.endpoints, comparableEndpoint(endpoint), comparableEndpoint);
+            };
             if (shareKubeTarget(ours, theirs)
                 || (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared)))
                 return true;

@@ -21,6 +21,7 @@
 #include "memory/markfile.h"
 #include "memory/presumedages.h"
 #include "memory/stalledages.h"
+#include "memory/takenholds.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "redis/commandflags.h"
 #include "watch/announcements/announcementlistener.h"
@@ -171,6 +172,12 @@ void EngineWorker::startOperations()
     if (!m_options.watch.marks.isEmpty())
         updateFamiliesOfOperations();
     connect(m_operations.get(), &OperationService::lockTaken, this, &EngineWorker::rememberTaken);
+    connect(m_operations.get(), &OperationService::takenLockExtended, this, &EngineWorker::rememberTaken);
+    connect(m_operations.get(), &OperationService::takenLockReleased, this, &EngineWorker::forgetTaken);
+    m_operations->setTakenTest([this](const QByteArray& key, const QByteArray& token, const LockLocation& place) {
+        const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+        return isTakenHold(m_options.watch.marks.entryOf(databaseAt(place), key), key, token, nowMs);
+    });
     connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
         if (m_watch)
             m_watch->verifyCreated(key);
@@ -181,21 +188,42 @@ void EngineWorker::startOperations()
     });
 }
 
-/// A lock of our own that looks like anything else is remembered, or a list would leave it out.
-void EngineWorker::rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place)
+qint32 EngineWorker::databaseAt(const LockLocation& place) const
 {
-    const KeySample sample { key, token };
-    const Recognition byLooks = FamilyRegistry::instance().recognise(sample).recognition;
-    if (verdictAt(byLooks.confidence) == Verdict::Lock)
+    return place.database < 0 ? m_specs.first().database : place.database;
+}
+
+void EngineWorker::rememberTaken(const AcquireGrant& grant, const LockLocation& place)
+{
+    if (!needsTakenEntry(grant))
         return;
-    const qint32 database = place.database < 0 ? m_specs.first().database : place.database;
-    KeyMarks::Entry entry = m_options.watch.marks.entryOf(database, key);
-    entry.takenWith = tokenFingerprint(token);
-    mark(database, key, entry);
-    if (m_options.specs.first().topology == Topology::Sandbox || !PublicToken(FamilyId::None, key, token))
+    const qint32 database = databaseAt(place);
+    const KeyMarks::Entry entry = withTakenHold(m_options.watch.marks.entryOf(database, grant.key), grant,
+        SystemClock::instance().wallNow().toMSecsSinceEpoch());
+    mark(database, grant.key, entry);
+    if (m_options.specs.first().topology == Topology::Sandbox)
         return;
-    if (const Status noted = MarkFile().noteTaken(MarkFile::serverName(m_options.specs), database, key, token); !noted)
+
+    const QString server = MarkFile::serverName(m_options.specs);
+    if (const Status noted = MarkFile().noteTaken(server, database, grant.key, storableEntry(entry, grant)); !noted)
         qCWarning(logDeployment).noquote() << errorMessage(noted.error());
+}
+
+/// An application may acquire the key next, with the same token.
+void EngineWorker::forgetTaken(const QByteArray& key, const LockLocation& place)
+{
+    const qint32 database = databaseAt(place);
+    const KeyMarks::Entry taken = m_options.watch.marks.entryOf(database, key);
+    KeyMarks::Entry rest = taken;
+    rest.takenWith.clear();
+    rest.takenUntilMs = 0;
+    mark(database, key, rest);
+    if (m_options.specs.first().topology == Topology::Sandbox)
+        return;
+
+    const QString server = MarkFile::serverName(m_options.specs);
+    if (const Status forgotten = MarkFile().forgetTaken(server, database, key, taken); !forgotten)
+        qCWarning(logDeployment).noquote() << errorMessage(forgotten.error());
 }
 
 void EngineWorker::showPossible(bool show)
@@ -286,7 +314,11 @@ void EngineWorker::startMemory()
     connect(
         &m_memory->evidence(), &EvidenceKeeper::lockDiscovered, this, [this](qint32 database, const QByteArray& key) {
             if (const KeyMarks::Entry known = m_options.watch.marks.entryOf(database, key); !known.mark)
-                mark(database, key, { .mark = KeyMark::Lock, .takenWith = known.takenWith, .isDiscovered = true });
+                mark(database, key,
+                    { .mark = KeyMark::Lock,
+                        .takenWith = known.takenWith,
+                        .isDiscovered = true,
+                        .takenUntilMs = known.takenUntilMs });
         });
     connect(&m_memory->evidence(), &EvidenceKeeper::lockUseSeen, this, [this](const QByteArray& key) {
         if (m_watch && m_options.watch.holds && m_options.watch.holds->lockKeys().add(key))

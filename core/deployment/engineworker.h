@@ -87,7 +87,9 @@ private:
     void startOperations();
     void mark(qint32 database, const QByteArray& key, const KeyMarks::Entry& entry);
     void updateFamiliesOfOperations();
-    void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
+    [[nodiscard]] qint32 databaseAt(const LockLocation& place) const;
+    void rememberTaken(const AcquireGrant& grant, const LockLocation& place);
+    void forgetTaken(const QByteArray& key, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
     void startMemory();

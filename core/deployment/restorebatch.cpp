@@ -55,7 +55,8 @@ QList<RestorableLock> restorableLocks(const QList<ForceReleaseResult>& results)
 
 bool RestoreItem::canSend() const
 {
-    return !result || has(RestoreOutcome::Possible) || (wasAttempted && has(RestoreOutcome::Refused));
+    return !result || has(RestoreOutcome::Possible)
+        || (wasAttempted && has(RestoreOutcome::Refused) && !isSkippedForLaterHolder());
 }
 
 RestoreBatch::RestoreBatch(Deployment& deployment, const QList<RestorableLock>& locks, bool onOtherServer)
@@ -142,12 +143,7 @@ void RestoreBatch::takeResult(qsizetype index, const Result<RestoreResult>& resu
 {
     RestoreItem& item = m_items[index];
     item.wasAttempted = m_step == Step::Sending;
-    const std::optional<RestoreResult> checked
-        = std::exchange(item.result, result ? *result : failedRestore(item.lock, result.error()));
-    if (checked && checked->hasLaterHolder && item.has(RestoreOutcome::Restored)) {
-        item.result->hasLaterHolder = true;
-        item.result->caution = checked->caution;
-    }
+    item.result = result ? *result : failedRestore(item.lock, result.error());
 
     if (--m_awaited == 0)
         finishPart();

@@ -30,12 +30,17 @@ struct RestoreItem {
     std::optional<RestoreResult> result {}; ///< an error has the outcome Refused or OutcomeUnknown
 
     [[nodiscard]] bool has(RestoreOutcome outcome) const { return result && result->outcome == outcome; }
+    [[nodiscard]] bool isSkippedForLaterHolder() const
+    {
+        return has(RestoreOutcome::Refused) && result->hasLaterHolder;
+    }
     /// Whether a restore may succeed, and no earlier attempt can have written anything.
     [[nodiscard]] bool canSend() const;
 };
 
 /// Checks and restores many locks for any front end, one part at a time. A lock whose release is unconfirmed is sent
-/// only after select(). Destroying this object sends nothing more. The deployment's thread.
+/// only after select(), and one that has had another holder never is. Destroying this object sends nothing more. The
+/// deployment's thread.
 class RestoreBatch final : public QObject {
     Q_OBJECT
 public:

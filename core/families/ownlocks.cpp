@@ -136,7 +136,7 @@ OwnLockCall ownReleaseCall(const FamilyRegistry& registry, const QByteArray& key
     const OwnLockFormat format = library.ownLockRule(key).format.value_or(OwnLockFormat());
     QByteArrayList arguments = QByteArrayList { token } + format.arguments + QByteArrayList { wakeUps };
     QByteArray source = ownLockPrelude(format) + ownLockState + sleepersFunction() + wakeUpFunction();
-    source += "if kind == 'string' then wake_up(ARGV[first_own], may_have_sleepers()) end\n";
+    source += "if kind == 'string' then wake_up(ARGV[first_own], token, may_have_sleepers()) end\n";
     source += "if kind ~= own_type then return redis.call('DEL', key) end\n";
 
     if (format.usesRecipe) {
@@ -160,6 +160,11 @@ KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime un
     for (const FamilyRegistry* registry : { &FamilyRegistry::instance(), &FamilyRegistry::builtIn() }) {
         lease.commands += ownLockWires(ownExtendCall(*registry, key, token, Milliseconds(1)), ttlOnWire.size());
         lease.commands += ownLockWires(ownReleaseCall(*registry, key, token));
+    }
+
+    for (const WakeUps wakeUps = sharedFormWakeUps(key); const WakeUp& wakeUp : wakeUps) {
+        if (wakeUp.isPush())
+            lease.commands += Command(pushRemoval(wakeUp)).wire();
     }
     return lease;
 }

@@ -50,6 +50,7 @@ std::optional<MarkedKey> markedKeyOf(const QJsonObject& json)
     const QString mark = json.value(QLatin1StringView("mark")).toString().trimmed().toLower();
     marked.entry.mark = keyMarkByName(mark);
     marked.entry.takenWith = json.value(QLatin1StringView("taken_with")).toString();
+    marked.entry.takenUntilMs = json.value(QLatin1StringView("taken_until_ms")).toInteger();
     const bool isMark = marked.entry.mark || (mark.isEmpty() && !marked.entry.takenWith.isEmpty());
     return isDatabase && isMark && json.value(QLatin1StringView("server")).isString() && !marked.key.isEmpty()
         ? std::optional(marked)
@@ -67,6 +68,8 @@ QJsonObject jsonOf(const MarkedKey& marked)
         json.insert(QStringLiteral("mark"), QString(keyMarkName(*marked.entry.mark)));
     if (!marked.entry.takenWith.isEmpty())
         json.insert(QStringLiteral("taken_with"), marked.entry.takenWith);
+    if (!marked.entry.takenWith.isEmpty() && marked.entry.takenUntilMs > 0)
+        json.insert(QStringLiteral("taken_until_ms"), marked.entry.takenUntilMs);
     return json;
 }
 
@@ -165,7 +168,7 @@ Status MarkFile::update(const QString& server, qint32 database, const QByteArray
         keys->erase(known);
     }
     change(marked.entry);
-    if (marked.entry != KeyMarks::Entry())
+    if (marked.entry.mark || !marked.entry.takenWith.isEmpty())
         keys->append(marked);
     dropOldTaken(*keys);
     auto list = mapTo<QJsonArray>(*keys, jsonOf);
@@ -178,10 +181,22 @@ Status MarkFile::mark(const QString& server, qint32 database, const QByteArray& 
     return update(server, database, key, [mark](KeyMarks::Entry& entry) { entry.mark = mark; });
 }
 
-Status MarkFile::noteTaken(const QString& server, qint32 database, const QByteArray& key, const QByteArray& token) const
+Status MarkFile::noteTaken(
+    const QString& server, qint32 database, const QByteArray& key, const KeyMarks::Entry& taken) const
 {
-    return update(
-        server, database, key, [&token](KeyMarks::Entry& entry) { entry.takenWith = tokenFingerprint(token); });
+    return update(server, database, key, [&taken](KeyMarks::Entry& entry) {
+        entry.takenWith = taken.takenWith;
+        entry.takenUntilMs = taken.takenUntilMs;
+    });
+}
+
+Status MarkFile::forgetTaken(
+    const QString& server, qint32 database, const QByteArray& key, const KeyMarks::Entry& taken) const
+{
+    return update(server, database, key, [&taken](KeyMarks::Entry& entry) {
+        if (entry.takenUntilMs == taken.takenUntilMs)
+            entry = { .mark = entry.mark, .takenWith = {} };
+    });
 }
 
 } // namespace lockscope

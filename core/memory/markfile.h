@@ -39,9 +39,12 @@ public:
     /// Nothing: forgets what was said of the key. Errors: as load().
     [[nodiscard]] Status mark(
         const QString& server, qint32 database, const QByteArray& key, std::optional<KeyMark> mark) const;
-    /// Remembers a lock of our own that does not look like one. Errors: as load().
+    /// Stores `takenWith` and `takenUntilMs` of `taken`. Errors: as load().
     [[nodiscard]] Status noteTaken(
-        const QString& server, qint32 database, const QByteArray& key, const QByteArray& token) const;
+        const QString& server, qint32 database, const QByteArray& key, const KeyMarks::Entry& taken) const;
+    /// Removes them again, unless another process has stored a later hold since. Errors: as load().
+    [[nodiscard]] Status forgetTaken(
+        const QString& server, qint32 database, const QByteArray& key, const KeyMarks::Entry& taken) const;
 
 private:
     template <typename Change>

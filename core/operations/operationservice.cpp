@@ -9,6 +9,7 @@
 #include "operations/execute/askflow.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/inspect/countersearch.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
 #include "operations/model/leftovernote.h"
@@ -44,7 +45,8 @@
 // fleet. Unattended actions and renewals are not: a cron job acquires locks hundreds of times an hour, possibly on a
 // full disk, so mandatory logging would make it fail and bury the operators' entries. An audited acquisition or
 // extension is not sent if its entry cannot be written. A release proceeds anyway, because a full disk must not force
-// anyone to keep a lock. The release of another client's hold is always audited, with the value for an undo.
+// anyone to keep a lock. The release or extension of another client's hold is always audited, with the value for an
+// undo. It also proceeds without an entry, because that client may be a job that renews its lock with Lockscope.
 
 namespace lockscope {
 
@@ -66,12 +68,34 @@ QByteArray outcomeName(const char* action, const std::optional<Error>& error)
     return action == auditaction::extend ? "extended" : "released";
 }
 
-void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
+std::optional<ForeignHoldEntry> plannedEntryOf(const std::optional<ForeignHold>& hold)
+{
+    if (!hold)
+        return std::nullopt;
+    return ForeignHoldEntry { 0, restoreObstacle(hold->family, hold->value.state) };
+}
+
+void completeForeignEntry(std::optional<ForeignHoldEntry>& entry, qint64 auditId)
+{
+    if (entry)
+        entry->auditId = auditId;
+    if (entry && auditId == 0)
+        entry->noWayBack = OperationText::tr("the audit log could not be written");
+}
+
+Error refusedForeignHold(const QByteArray& key)
+{
+    return makeError(ErrorKind::NotArmed,
+        OperationText::tr("Lockscope did not acquire this hold of %1").arg(displayText(key, longestKeyText)));
+}
+
+void takeGrant(AuditOutcome& outcome, Result<AcquireGrant>& grant)
 {
     if (!grant)
         return;
+    completeForeignEntry(grant->foreign, outcome.intentId);
     outcome.tokenFingerprint = tokenFingerprint(grant->token);
-    for (const NodeAnswer& node : grant->nodes) {
+    for (const NodeAnswer& node : std::as_const(grant->nodes)) {
         const QLatin1StringView vote = nodeVoteName(node.vote);
         outcome.nodes.append(
             { node.node, QByteArray(vote.data(), vote.size()), node.error ? errorMessage(*node.error) : QString() });
@@ -106,8 +130,7 @@ void takeGrant(AuditOutcome& outcome, Result<ReleaseReceipt>& receipt)
     }
 
     receipt->auditId = outcome.intentId;
-    if (receipt->wasForeign && receipt->auditId == 0)
-        receipt->noWayBack = OperationText::tr("the audit log could not be written");
+    completeForeignEntry(receipt->foreign, outcome.intentId);
 }
 
 void takeGrant(AuditOutcome& /*outcome*/, const Result<AskReport>& /*asked*/) { }
@@ -383,7 +406,8 @@ template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T
         intent.environment = m_gate->environment();
         if (act.foreign) {
             const QLatin1StringView family = FamilyRegistry::instance().name(act.foreign->family);
-            intent.family = QByteArray(family.data(), family.size());
+            if (!family.isEmpty())
+                intent.family = QByteArray(family.data(), family.size());
             intent.servers = act.foreign->servers;
             intent.setOldValue(act.foreign->value);
         }
@@ -399,8 +423,8 @@ template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T
         }
         auto written = [this, act = std::move(act), completion = std::move(completion)](
                            const Result<QList<qint64>>& ids) mutable {
-            // A release goes on where the log cannot be written: nobody is made to keep a lock.
-            if (!ids && act.action != auditaction::release) {
+            // A log that cannot be written makes nobody keep a lock, and no other client lose one.
+            if (!ids && act.action != auditaction::release && !act.foreign) {
                 completion.finish(fail(ids.error()));
                 return endTask();
             }
@@ -498,7 +522,7 @@ void OperationService::startAcquisition(const AcquireRequest& request, Completio
             [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
                 keepLease(grant);
                 if (grant)
-                    Q_EMIT lockTaken(request.key, grant->token, request.place);
+                    Q_EMIT lockTaken(*grant, request.place);
                 Q_EMIT keyTouched(request.key, request.place);
                 answered(std::move(grant));
             });
@@ -508,57 +532,95 @@ void OperationService::startAcquisition(const AcquireRequest& request, Completio
         std::move(completion));
 }
 
+bool OperationService::isTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place) const
+{
+    return m_isTaken && !isTokenOfLockscope(token) && m_isTaken(key, token, place);
+}
+
 void OperationService::extend(const ExtendRequest& request, Completion<AcquireGrant> completion)
 {
     if (const Status writable = checkWritable(auditaction::extend, request.key, request.token); !writable)
         return completion.finish(fail(writable.error()));
-    const auto prolong = [this, request](Handler<AcquireGrant> answered) {
-        writeExtension(
-            m_writer, request, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
-                keepLease(grant);
-                if (grant)
-                    Q_EMIT lockExtended(request);
-                Q_EMIT keyTouched(request.key, request.place);
-                answered(std::move(grant));
-            });
+    if (!request.mayBeForeign)
+        return extendHold(request, {}, std::move(completion));
+
+    ++m_tasks;
+    const bool isTakenToken = isTaken(request.key, request.token, request.place);
+    auto read = [this, request = request, isTakenToken, completion = std::move(completion)](
+                    const Result<std::optional<ForeignHold>>& hold) mutable {
+        if (!hold || (*hold && request.refusesForeignHold)) {
+            completion.finish(fail(hold ? refusedForeignHold(request.key) : hold.error()));
+        } else {
+            request.sparesForeignHold = !*hold && !isTakenToken && !isTokenOfLockscope(request.token);
+            extendHold(request, *hold, std::move(completion));
+        }
+        endTask();
     };
-    readAndPerform<AcquireGrant>(
-        { auditaction::extend, request.key, request.token, request.place, request.audit, prolong },
-        std::move(completion));
+    readForeignHold(
+        m_router, { request.key, request.token, request.place, isTakenToken, request.ttl }, std::move(read));
+}
+
+void OperationService::extendHold(
+    const ExtendRequest& request, std::optional<ForeignHold> foreign, Completion<AcquireGrant> completion)
+{
+    std::optional<QString> reason = request.audit;
+    if (foreign)
+        reason = reason.value_or(QStringLiteral("extended with the holder's token"));
+
+    const bool isOfTakenHold = !foreign && !request.isRenewal && isTaken(request.key, request.token, request.place);
+    const auto prolong
+        = [this, request, isOfTakenHold, entry = plannedEntryOf(foreign)](Handler<AcquireGrant> answered) {
+              auto done = [this, request, isOfTakenHold, entry, answered = std::move(answered)](
+                              Result<AcquireGrant> grant) mutable {
+                  keepLease(grant);
+                  if (grant) {
+                      grant->foreign = entry;
+                      Q_EMIT lockExtended(request);
+                  }
+                  if (grant && isOfTakenHold)
+                      Q_EMIT takenLockExtended(*grant, request.place);
+                  Q_EMIT keyTouched(request.key, request.place);
+                  answered(std::move(grant));
+              };
+              writeExtension(m_writer, request, std::move(done));
+          };
+    OwnAct<AcquireGrant> act { auditaction::extend, request.key, request.token, request.place, reason, prolong };
+    act.foreign = std::move(foreign);
+    readAndPerform(std::move(act), std::move(completion));
 }
 
 void OperationService::release(const ReleaseRequest& request, Completion<ReleaseReceipt> completion)
 {
     if (const Status writable = checkWritable(auditaction::release, request.key, request.token); !writable)
         return completion.finish(fail(writable.error()));
+
+    ReleaseRequest known = request;
+    known.isTakenToken = isTaken(request.key, request.token, request.place);
     if (!request.asItsLibrary)
-        return releaseHold(request, {}, std::move(completion));
+        return releaseHold(known, {}, std::move(completion));
 
     ++m_tasks;
-    auto read = [this, request = request, completion = std::move(completion)](
-                    Result<std::optional<ForeignHold>> hold) mutable {
-        // The release of a string needs fewer permissions than an inspection.
-        const bool isUnreadable = !hold && hold.error().kind == ErrorKind::Permission;
-        request.asItsLibrary = !isUnreadable;
-        request.mayEndForeignHold = hold && hold->has_value();
-        if (hold || isUnreadable)
-            releaseHold(request, hold.value_or(std::nullopt), std::move(completion));
-        else
-            completion.finish(fail(hold.error()));
+    auto read = [this, request = known, completion = std::move(completion)](
+                    const Result<std::optional<ForeignHold>>& hold) mutable {
+        if (!hold || (*hold && request.refusesForeignHold)) {
+            completion.finish(fail(hold ? refusedForeignHold(request.key) : hold.error()));
+        } else {
+            request.asItsLibrary = !*hold || !(*hold)->isUnread;
+            request.mayEndForeignHold = hold->has_value();
+            releaseHold(request, *hold, std::move(completion));
+        }
         endTask();
     };
-    readForeignHold(m_router, request, std::move(read));
+    readForeignHold(m_router, { known.key, known.token, known.place, known.isTakenToken }, std::move(read));
 }
 
 void OperationService::releaseHold(
     const ReleaseRequest& request, std::optional<ForeignHold> foreign, Completion<ReleaseReceipt> completion)
 {
-    ReleaseReceipt receipt;
+    const ReleaseReceipt receipt { .foreign = plannedEntryOf(foreign) };
     std::optional<QString> reason = request.audit;
-    if (foreign) {
-        receipt = { .wasForeign = true, .noWayBack = restoreObstacle(foreign->family, foreign->value.state) };
+    if (foreign)
         reason = reason.value_or(QStringLiteral("released with the holder's token"));
-    }
 
     const auto giveBack = [this, request, receipt](Handler<ReleaseReceipt> answered) {
         ReleaseRequest sent = request;
@@ -567,6 +629,8 @@ void OperationService::releaseHold(
                         const Status& released) mutable {
             if (released || released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired)
                 m_gate->dropLease(request.key, request.token);
+            if (released && request.isTakenToken)
+                Q_EMIT takenLockReleased(request.key, request.place);
             Q_EMIT keyTouched(request.key, request.place);
             receipt.nodes = *request.votes;
             answered(released ? Result<ReleaseReceipt>(receipt) : fail(released.error()));

@@ -62,6 +62,9 @@ public:
     void setLaterHolderSource(LaterHolderSource source);
     /// `note` is called with each inspection before it is returned.
     void setInspectionListener(std::function<void(const LockInspection&)> note) { m_noteInspection = std::move(note); }
+    /// Whether Lockscope has acquired a key with a token of the user's, and that hold may still last.
+    using TakenTest = std::function<bool(const QByteArray& key, const QByteArray& token, const LockLocation& place)>;
+    void setTakenTest(TakenTest isTaken) { m_isTaken = std::move(isTaken); }
     /// Lets the caller see a lock before an acquisition, extension or release changes its idle time or its TTL.
     struct WriteObserver {
         std::function<bool(const QByteArray& key, const LockLocation& place, bool changesTtl)> needsRead {};
@@ -96,7 +99,11 @@ Q_SIGNALS:
     /// A restore has put the lock back. Emitted before keyTouched().
     void lockRestored(const QByteArray& key);
     /// Before its taker is told.
-    void lockTaken(const QByteArray& key, const QByteArray& token, const lockscope::LockLocation& place);
+    void lockTaken(const lockscope::AcquireGrant& grant, const lockscope::LockLocation& place);
+    /// extend() has changed the TTL of a hold that passed the TakenTest. Automatic renewals do not count.
+    void takenLockExtended(const lockscope::AcquireGrant& grant, const lockscope::LockLocation& place);
+    /// release() has removed a hold that passed the TakenTest.
+    void takenLockReleased(const QByteArray& key, const lockscope::LockLocation& place);
     /// Emitted before keyTouched().
     void lockExtended(const lockscope::ExtendRequest& request);
     void idle();
@@ -113,7 +120,7 @@ private:
         std::optional<QString> audit; ///< recorded, with this reason
         std::function<void(Handler<T>)> send;
         QByteArray family {}; ///< empty: a string
-        std::optional<ForeignHold> foreign {}; ///< the hold that a release removes, if it is another client's
+        std::optional<ForeignHold> foreign {}; ///< the hold that is changed, if it is another client's
         bool isCleanup = false; ///< `send` retries, so it also runs if the masters are unreachable now
     };
 
@@ -129,6 +136,9 @@ private:
     [[nodiscard]] Status checkWritable(const char* what, const QByteArray& key, const QByteArray& token = {}) const;
     void addFormerHold(const AcquireRequest& request, UniqueFunction<void(AcquireRequest)> next);
     void startAcquisition(const AcquireRequest& request, Completion<AcquireGrant> completion);
+    [[nodiscard]] bool isTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place) const;
+    void extendHold(
+        const ExtendRequest& request, std::optional<ForeignHold> foreign, Completion<AcquireGrant> completion);
     void releaseHold(
         const ReleaseRequest& request, std::optional<ForeignHold> foreign, Completion<ReleaseReceipt> completion);
     void keepLease(const Result<AcquireGrant>& grant);
@@ -145,6 +155,7 @@ private:
     std::function<void(ReleaseImpact&)> m_addEvidence;
     std::function<void(const LockInspection&)> m_noteInspection;
     WriteObserver m_writeObserver;
+    TakenTest m_isTaken;
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;

@@ -4,6 +4,7 @@
 #include "assessment/holdage.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
+#include "base/text/globpattern.h"
 #include "base/text/letters.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
@@ -219,6 +220,23 @@ QByteArray LockFilter::requiredKeys() const
     };
     const auto first = std::find_if(m_terms.begin(), m_terms.end(), restrictsKeys);
     return first == m_terms.end() ? QByteArray() : serverGlobOf(*first);
+}
+
+bool LockFilter::namesKeyOrHolder(const LockRecord& record) const
+{
+    using Kind = Term::Kind;
+    return std::ranges::any_of(m_terms, [&record](const Term& term) {
+        if (term.isExcluded)
+            return false;
+        if (term.kind == Kind::KeyGlob)
+            return !term.shown.isEmpty() || !globLiteralHead(term.bytes).isEmpty();
+        // Free text also matches any part of a key or a token.
+        if (term.kind == Kind::Text)
+            return !term.shown.isEmpty() || term.bytes == record.key.toLower() || term.bytes == record.token.toLower();
+        const bool isOfHolder
+            = term.kind == Kind::Holder || term.kind == Kind::HolderGlob || term.kind == Kind::HolderExact;
+        return term.kind == Kind::KeyExact || (isOfHolder && !globMatchesAll(term.bytes));
+    });
 }
 
 QByteArray LockFilter::serverGlobOf(const Term& term)

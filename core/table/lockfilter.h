@@ -36,6 +36,9 @@ public:
     [[nodiscard]] QByteArray soughtKeys() const;
     /// A glob that the key of every accepted lock matches; empty if the filter does not restrict the keys.
     [[nodiscard]] QByteArray requiredKeys() const;
+    /// Whether a term is meant for locks such as this one: an exact key, a pattern with a literal start, a holder or a
+    /// token. It does not say whether the filter accepts the lock.
+    [[nodiscard]] bool namesKeyOrHolder(const LockRecord& record) const;
     [[nodiscard]] bool accepts(const LockRecord& record, SteadyTime now) const;
     /// Leaves out the young locks of these names as well; null: none.
     void foldBrief(std::shared_ptr<const BriefNames> names) { m_brief = std::move(names); }

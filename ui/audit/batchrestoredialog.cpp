@@ -89,11 +89,9 @@ void BatchRestoreDialog::buildList()
     header->setStretchLastSection(true);
 
     m_unconfirmed->setObjectName(QStringLiteral("unconfirmedReleases"));
-    for (MessageStrip* strip : { m_unconfirmed, m_laterHolders }) {
-        QPushButton* checkAll = strip->addButton(tr("Select &all"));
-        checkAll->setAutoDefault(false);
-        connect(checkAll, &QPushButton::clicked, &m_model, &RestoreListModel::checkAll);
-    }
+    QPushButton* checkAll = m_unconfirmed->addButton(tr("Select &all"));
+    checkAll->setAutoDefault(false);
+    connect(checkAll, &QPushButton::clicked, &m_model, &RestoreListModel::checkAll);
 }
 
 void BatchRestoreDialog::build()
@@ -166,12 +164,10 @@ void BatchRestoreDialog::showMessages()
     else
         m_unconfirmed->clear();
 
-    const auto hasLaterHolder
-        = [](const RestoreItem& item) { return item.result && item.result->hasLaterHolder && item.canSend(); };
-    if (std::ranges::any_of(m_batch.items(), hasLaterHolder) && !m_batch.isBusy())
+    if (std::ranges::any_of(m_batch.items(), &RestoreItem::isSkippedForLaterHolder) && !m_batch.isBusy())
         m_laterHolders->showMessage(Tone::Warning,
-            tr("Locks that have had another holder since the release start unchecked."),
-            tr("Restore such a lock only if its original holder is still running and can safely continue."));
+            tr("Locks that have had another holder since the release are skipped."),
+            tr("To restore such a lock, select its entry in the audit log, and type the confirmation."));
     else
         m_laterHolders->clear();
 

@@ -13,6 +13,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/taborder.h"
+#include "operations/release/releasechallenge.h"
 #include "operations/typedconfirmation.h"
 #include "reports/audittext.h"
 
@@ -68,7 +69,8 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     , m_strip(new EnvironmentStrip(this))
     , m_message(new MessageStrip(this))
     , m_elsewhere(new QCheckBox(this))
-    , m_despiteLaterHolder(new QCheckBox(tr("Restore &although the lock has had another holder"), this))
+    , m_confirmationHint(textLabel({}, this))
+    , m_confirmation(new TypedConfirmation(this))
     , m_reason(new QLineEdit(this))
     , m_missing(new QLabel(this))
     , m_restore(new QPushButton(tr("Re&store"), this))
@@ -77,7 +79,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     build(entry);
     connect(m_reason, &QLineEdit::textChanged, this, &RestoreDialog::updateButtons);
     connect(m_elsewhere, &QCheckBox::toggled, this, &RestoreDialog::look);
-    connect(m_despiteLaterHolder, &QCheckBox::toggled, this, &RestoreDialog::updateButtons);
+    connect(m_confirmation, &QLineEdit::textChanged, this, &RestoreDialog::updateButtons);
     connect(m_restore, &QPushButton::clicked, this, &RestoreDialog::restore);
     connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_deployment, &Deployment::writeAccessChanged, this, &RestoreDialog::updateButtons);
@@ -98,8 +100,13 @@ void RestoreDialog::build(const AuditEntry& entry)
     m_reason->setText(undoReason(entry.reason));
     m_reason->selectAll();
     m_elsewhere->hide();
-    m_despiteLaterHolder->setObjectName(QStringLiteral("despiteLaterHolder"));
-    m_despiteLaterHolder->hide();
+    m_confirmationHint->setText(
+        tr("To restore the lock although it has had another holder, type this part of the key: %1")
+            .arg(distinctiveKeyPart(m_key)));
+    m_confirmationHint->hide();
+    m_confirmation->setObjectName(QStringLiteral("despiteLaterHolder"));
+    m_confirmation->setAccessibleName(m_confirmationHint->text());
+    m_confirmation->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
     markPrimary(m_restore);
@@ -111,14 +118,21 @@ void RestoreDialog::build(const AuditEntry& entry)
     auto* buttons = addParts(new QHBoxLayout, { { m_missing, 1 }, m_restore, m_close });
     addParts(new QVBoxLayout(this),
         { m_strip, dialogHeading(tr("Restore a lock"), this), explanation, restoredLockFacts(entry, this), m_message,
-            m_elsewhere, m_despiteLaterHolder, boxStretch(), form, buttons });
+            m_elsewhere, m_confirmationHint, m_confirmation, boxStretch(), form, buttons });
     orderTabs(layout());
     m_reason->setFocus();
 }
 
+bool RestoreDialog::isLaterHolderConfirmed() const
+{
+    return m_confirmation->text().trimmed().compare(distinctiveKeyPart(m_key), Qt::CaseInsensitive) == 0;
+}
+
 RestoreRequest RestoreDialog::request(bool planOnly) const
 {
-    return { m_auditId, m_reason->text().trimmed(), m_elsewhere->isChecked(), planOnly };
+    RestoreRequest asked { m_auditId, m_reason->text().trimmed(), m_elsewhere->isChecked(), planOnly };
+    asked.despiteLaterHolder = planOnly || isLaterHolderConfirmed();
+    return asked;
 }
 
 void RestoreDialog::look()
@@ -150,7 +164,8 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
             m_possible && plan->caution.isEmpty() ? Tone::Info : Tone::Warning, restoreOutcomeText(*plan));
     if (!plan && plan.error().kind == ErrorKind::Usage && m_elsewhere->isHidden())
         offerElsewhere();
-    m_despiteLaterHolder->setVisible(m_possible && plan->hasLaterHolder);
+    m_confirmationHint->setVisible(m_possible && plan->hasLaterHolder);
+    m_confirmation->setVisible(m_possible && plan->hasLaterHolder);
     growWindow(*this);
     updateButtons();
 }
@@ -198,6 +213,9 @@ void RestoreDialog::restore()
 void RestoreDialog::showResult(const Result<RestoreResult>& result)
 {
     m_busy = false;
+    // The holder has come since the plan, so a new plan names it and asks for the confirmation.
+    if (result && result->outcome == RestoreOutcome::Refused && result->hasLaterHolder && m_confirmation->isHidden())
+        return look();
     m_finished = result.has_value();
     if (!result) {
         m_message->showError(result.error());
@@ -217,11 +235,11 @@ void RestoreDialog::updateButtons()
 {
     const bool refused = !m_deployment || m_deployment->isReadOnly();
     const bool reasoned = !m_reason->text().trimmed().isEmpty();
-    const bool isAccepted = m_despiteLaterHolder->isHidden() || m_despiteLaterHolder->isChecked();
+    const bool isAccepted = m_confirmation->isHidden() || isLaterHolderConfirmed();
     // While it only looks, the operator may type: taking the focus away would leave it on a button.
     m_reason->setEnabled(!m_finished && !(m_busy && m_possible));
     m_elsewhere->setEnabled(!m_busy && !m_finished);
-    m_despiteLaterHolder->setEnabled(!m_busy && !m_finished);
+    m_confirmation->setEnabled(m_reason->isEnabled());
     m_restore->setVisible(!m_finished);
     m_restore->setEnabled(!m_busy && !m_finished && m_possible && !refused && reasoned && isAccepted);
     QString missing;

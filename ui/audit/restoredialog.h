@@ -41,6 +41,7 @@ private:
     void offerElsewhere();
     void showResult(const Result<RestoreResult>& result);
     void updateButtons();
+    [[nodiscard]] bool isLaterHolderConfirmed() const;
     [[nodiscard]] RestoreRequest request(bool planOnly) const;
 
     QPointer<Deployment> m_deployment;
@@ -50,7 +51,8 @@ private:
     EnvironmentStrip* m_strip;
     MessageStrip* m_message;
     QCheckBox* m_elsewhere; ///< hidden where it makes no difference
-    QCheckBox* m_despiteLaterHolder; ///< hidden without a later holder
+    QLabel* m_confirmationHint; ///< hidden without a later holder, like `m_confirmation`
+    QLineEdit* m_confirmation;
     QLineEdit* m_reason;
     QLabel* m_missing;
     QPushButton* m_restore;

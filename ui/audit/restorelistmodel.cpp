@@ -29,19 +29,7 @@ QString restoreDetailsText(const RestoreItem& item)
 RestoreListModel::RestoreListModel(RestoreBatch& batch)
     : m_batch(batch)
 {
-    connect(&batch, &RestoreBatch::changed, this, &RestoreListModel::uncheckInterruptedHolds);
     connect(&batch, &RestoreBatch::changed, this, &RestoreListModel::updateAll);
-}
-
-void RestoreListModel::uncheckInterruptedHolds()
-{
-    for (qsizetype row = 0; row < m_batch.items().size(); ++row) {
-        const std::optional<RestoreResult>& result = m_batch.items().at(row).result;
-        if (result && result->hasLaterHolder && !m_unchecked.contains(row)) {
-            m_unchecked.insert(row);
-            m_batch.select(row, false);
-        }
-    }
 }
 
 void RestoreListModel::checkAll()
@@ -110,8 +98,6 @@ QString RestoreListModel::stateText(const RestoreItem& item) const
 {
     if (!item.result)
         return tr("Checking…");
-    if (item.result->hasLaterHolder && item.has(RestoreOutcome::Possible))
-        return item.result->caution;
     if (item.lock.isUnconfirmed && item.has(RestoreOutcome::Possible))
         return item.result->ttlMs < 0 ? tr("Release unconfirmed. The restored lock would never expire.")
                                       : tr("Release unconfirmed.");

@@ -3,7 +3,6 @@
 
 #include <QAbstractTableModel>
 #include <QCoreApplication>
-#include <QSet>
 
 namespace lockscope {
 
@@ -29,14 +28,12 @@ public:
     bool setData(const QModelIndex& cell, const QVariant& value, int role) override;
 
 private:
-    void uncheckInterruptedHolds();
     void updateAll();
     [[nodiscard]] bool isLeftOver(const RestoreItem& item) const;
     [[nodiscard]] QString stateText(const RestoreItem& item) const;
     [[nodiscard]] QVariant stateIcon(const RestoreItem& item) const;
 
     RestoreBatch& m_batch;
-    QSet<qsizetype> m_unchecked; // each row is unchecked only once, so that the user can check it again
 };
 
 } // namespace lockscope

@@ -118,6 +118,8 @@ public:
         add(armOption(invocation()));
     }
     [[nodiscard]] Status takeRest(const QStringList& rest) override;
+    /// While a command runs, the lock is renewed, so a short TTL does not end it.
+    [[nodiscard]] Status check() override { return m_child.isEmpty() ? checkTtlUnit(invocation()) : Status(); }
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:

@@ -2,8 +2,10 @@
 #include "cli/commands/commands.h"
 #include "cli/options/unitoptions.h"
 #include "cli/output/granttext.h"
+#include "cli/session/foreignholdnote.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
@@ -23,12 +25,14 @@ public:
                     Cli::tr("read the token from standard input") } } })
     {
         invocation().isForOwnLock = true;
+        invocation().savedProductionUse = SavedProductionUse::ApplyToForeignHold;
         add(tokenOptions(invocation(), m_token));
         add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, starting from now")));
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));
     }
+    [[nodiscard]] Status check() override { return checkTtlUnit(invocation()); }
     [[nodiscard]] QStringList missing() const override
     {
         QStringList parts;
@@ -50,12 +54,21 @@ Result<int> ExtendCommand::run(Session& session)
     if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
     findTypedToken(session, *m_token);
-    const ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
-    const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));
+    ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
+    request.mayBeForeign = true;
+    request.refusesForeignHold = guardsForeignHolds(invocation());
+    Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));
+    if (!grant && grant.error().kind == ErrorKind::NotArmed && request.refusesForeignHold) {
+        if (const Status armed = reopenAsProduction(session, grant.error()); !armed)
+            return fail(armed.error());
+        request.refusesForeignHold = false;
+        grant = session.awaitWrite(session.deployment().extend(request));
+    }
     if (!grant && (grant.error().kind == ErrorKind::NotHeld || grant.error().kind == ErrorKind::Expired))
         noteIfKeyIsMissing(session);
     if (!grant)
         return failWithReplicaNote(session, grant.error());
+    noteForeignHold(session, grant->foreign);
     session.write(grantText(*grant, invocation().json));
     return 0;
 }

@@ -14,6 +14,7 @@
 #include "cli/output/releaseplan.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
@@ -36,6 +37,9 @@
 namespace lockscope::cli {
 
 namespace {
+
+/// `--ttl never`, as ReleaseAct::ttlMs has it.
+constexpr Milliseconds neverExpires { -1 };
 
 /// What was selected, and the action on it.
 struct Selection {
@@ -397,6 +401,7 @@ ForceReleaseCommand::ForceReleaseCommand()
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks held by a failed host") } } })
 {
+    invocation().savedProductionUse = SavedProductionUse::Apply;
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
@@ -437,7 +442,16 @@ void ForceReleaseCommand::addActs()
         Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
                 "also --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, for actions that set one"), TtlWarning::OthersLock));
+    Option ttl = ttlOption(invocation(), m_ttl,
+        Cli::tr("new TTL, for actions that set one; hand-back also accepts never"), TtlWarning::OthersLock);
+    ttl.read = [this, readTime = std::move(ttl.read)](const QString& typed) -> Status {
+        if (typed != u"never")
+            return readTime(typed);
+        m_ttl = neverExpires;
+        invocation().ambiguousTtl.clear();
+        return {};
+    };
+    add(std::move(ttl));
     add({ "new-token", "TOKEN", Cli::tr("token to restore (for hand-back)"), bytes(m_newToken) });
     add({ "client", "ID", Cli::tr("ID of the client to disconnect (for kill-connection)"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
@@ -450,13 +464,15 @@ Status ForceReleaseCommand::checkAct() const
     const bool handsBack = m_act == LockAct::HandBack;
     if (!needsTtl(m_act) && m_ttl)
         return usage(Cli::tr("--act %1 does not accept --ttl").arg(name));
+    if (!handsBack && m_ttl == neverExpires)
+        return usage(Cli::tr("--act %1 needs a time, such as --ttl 5m; only hand-back accepts --ttl never").arg(name));
     if (!handsBack && m_newToken)
         return usage(Cli::tr("--new-token requires --act hand-back"));
     if (m_act != LockAct::KillConnection && m_client != 0)
         return usage(Cli::tr("--client requires --act kill-connection"));
     if (invocation().arguments.size() != 1 && (handsBack || m_act == LockAct::KillConnection))
         return usage(Cli::tr("--act %1 requires a single KEY").arg(name));
-    return {};
+    return checkTtlUnit(invocation());
 }
 
 Status ForceReleaseCommand::checkSelection() const
@@ -509,8 +525,9 @@ QStringList ForceReleaseCommand::missing() const
         parts += Cli::tr("--expect-token T or --any-token");
     if (handsBack && m_newToken.value_or(QByteArray()).isEmpty())
         parts += Cli::tr("--new-token (the token to restore)");
-    if (needsTtl(m_act) && !m_ttl && !handsBack)
-        parts += QStringLiteral("--ttl TIME");
+    if (needsTtl(m_act) && !m_ttl)
+        parts += handsBack ? Cli::tr("--ttl TIME, or --ttl never for a lock that must not expire")
+                           : QStringLiteral("--ttl TIME");
     if (invocation().reason.isEmpty() && !invocation().dryRun)
         parts += QStringLiteral("--reason TEXT");
     return parts;
@@ -524,6 +541,9 @@ void ForceReleaseCommand::aim(ReleaseReview& review) const
     act.partly = m_partly;
     act.newToken = m_newToken.value_or(QByteArray());
     review.setAct(act);
+    review.setUnattended(!asks());
+    if (const QList<FamilyId>& families = invocation().deployment.watch.families; families.size() == 1)
+        review.chooseFamily(families.constFirst());
     // A dry run shows whether the holds can be guarded, unless that takes a read of each of many locks.
     review.setPreviewed(asks() && (!invocation().dryRun || review.count() <= LockRelease::mostWeighed));
     // Only a release may end whoever holds it; anything else means the holder that was shown.
@@ -598,6 +618,9 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
 
 Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 {
+    // The pattern that prepareScan() derives from the filter is not one of the operator's.
+    const WatchOptions& watch = invocation().deployment.watch;
+    const QByteArrayList patterns = watch.matchesOnlyLimitScan ? QByteArrayList() : watch.matches;
     prepareScan(invocation().deployment, m_filter.value_or(LockFilter()));
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
@@ -609,7 +632,7 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     if (!locks)
         return fail(locks.error());
     Selection many { ReleaseSelection::ofListing(*locks, snapshot->status,
-        { m_filter.value_or(LockFilter()), m_possible, m_unprovenAge }, SystemClock::instance().now()) };
+        { m_filter.value_or(LockFilter()), m_possible, m_unprovenAge, patterns }, SystemClock::instance().now()) };
     // An empty selection means nothing if the server does not have its locks.
     if (const Error* hiding = snapshot->status.hidingTrouble(); hiding && many.holds.count() == 0)
         return fail(*hiding);
@@ -720,7 +743,8 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
         session.complain(Cli::tr("a dry run does not write the report %1").arg(m_reportFile));
     // A dry run is allowed where writes are not, so it has to mention this refusal itself.
     if (const Status writable = checkWritable(); !writable)
-        session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));
+        session.note(Cli::tr("without --dry-run, this command would be refused: %1")
+                         .arg(errorNote(withSavedProduction(writable.error(), invocation()))));
     if (const Status count = selection.holds.checkLimit(review); !count)
         return fail(count.error());
     return statusOf(review.expectedOutcomes(), selection.holds);

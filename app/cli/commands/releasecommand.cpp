@@ -2,29 +2,17 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandhints.h"
-#include "cli/options/commandtarget.h"
+#include "cli/session/foreignholdnote.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
-#include "connections/suggestedcommand.h"
 
 namespace lockscope::cli {
 
 namespace {
-
-QString foreignReleaseNote(const ReleaseReceipt& receipt, const CommandTarget& target)
-{
-    if (!receipt.noWayBack.isEmpty())
-        return Cli::tr("this was another client's hold, and it cannot be restored: %1").arg(receipt.noWayBack);
-
-    const QString undo = SuggestedCommand("restore")
-                             .argument(QByteArray::number(receipt.auditId))
-                             .database(target.database)
-                             .text(target);
-    return Cli::tr("this was another client's hold; to undo: %1").arg(undo);
-}
 
 class ReleaseCommand final : public Command {
 public:
@@ -36,6 +24,7 @@ public:
                     Cli::tr("also record the release in the audit log") } } })
     {
         invocation().isForOwnLock = true;
+        invocation().savedProductionUse = SavedProductionUse::ApplyToForeignHold;
         add(tokenOptions(invocation(), m_token));
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
@@ -55,13 +44,19 @@ Result<int> ReleaseCommand::run(Session& session)
     findTypedToken(session, *m_token);
     ReleaseRequest request { invocation().key(), *m_token, {}, auditReason(invocation()) };
     request.asItsLibrary = true;
-    const Result<ReleaseReceipt> released = session.awaitWrite(session.deployment().release(request));
+    request.refusesForeignHold = guardsForeignHolds(invocation());
+    Result<ReleaseReceipt> released = session.awaitWrite(session.deployment().release(request));
+    if (!released && released.error().kind == ErrorKind::NotArmed && request.refusesForeignHold) {
+        if (const Status armed = reopenAsProduction(session, released.error()); !armed)
+            return fail(armed.error());
+        request.refusesForeignHold = false;
+        released = session.awaitWrite(session.deployment().release(request));
+    }
     if (!released && (released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired))
         noteIfKeyIsMissing(session);
     if (!released)
         return failWithReplicaNote(session, released.error());
-    if (released->wasForeign)
-        session.note(foreignReleaseNote(*released, commandTarget(invocation())));
+    noteForeignHold(session, released->foreign);
     if (!invocation().json) {
         session.writeLine(Cli::tr("released"));
         return 0;

@@ -89,7 +89,7 @@ Status checkAnyRestorePlanned(const RestoreBatch& batch, const QList<ConnectionS
     }
 
     const std::optional<RestoreResult>& first = batch.items().constFirst().result;
-    if (first && first->error && batch.count(RestoreOutcome::Refused) == batch.items().size())
+    if (first && first->error && !first->hasLaterHolder && batch.count(RestoreOutcome::Refused) == batch.items().size())
         return fail(*first->error);
     return {};
 }
@@ -114,6 +114,7 @@ public:
                 { QStringLiteral("lockscope-cli restore 1 --yes --reason 'wrong lock'"),
                     Cli::tr("restore the previous value and remaining TTL") } } })
     {
+        invocation().savedProductionUse = SavedProductionUse::Apply;
         add(reasonOption(invocation()));
         add(confirmationOptions(invocation()));
         add({ "on-other-server", "", Cli::tr("allow restoring on a different server or database"),
@@ -203,6 +204,7 @@ Result<int> RestoreCommand::restoreAll(Session& session, const QList<RestorableL
 Result<int> RestoreCommand::restoreOne(Session& session, bool isUnconfirmed)
 {
     RestoreRequest request { m_auditId, invocation().reason, m_onOtherServer, true };
+    request.despiteLaterHolder = !invocation().yes;
     const Result<RestoreResult> plan = session.await(session.deployment().restore(request));
     if (!plan && plan.error().kind == ErrorKind::Usage)
         return usage(plan.error().detail + Cli::tr(" (lockscope-cli audit lists the entries)"));
@@ -221,6 +223,7 @@ Result<int> RestoreCommand::restoreOne(Session& session, bool isUnconfirmed)
     }
 
     request.planOnly = false;
+    request.despiteLaterHolder = plan->hasLaterHolder; // the answer covers only a holder that the plan has named
     // Not interruptible: what was sent has an outcome, and the operator must see it.
     Result<RestoreResult> result = session.await(session.deployment().restore(request), Milliseconds(0), false);
     if (!result)

@@ -94,6 +94,7 @@ StressCommand::StressCommand()
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
+    invocation().savedProductionUse = SavedProductionUse::Apply;
     addGeneral();
 
     m_section = Cli::tr("Test an unmodified program");
@@ -411,6 +412,12 @@ Status StressCommand::check()
         m_config.servers = { sandbox };
     }
     m_config.production = deployment.environment == Environment::Production && !m_config.isSandbox();
+    if (m_config.production && !invocation().savedProduction.isEmpty())
+        return fail(ErrorKind::NotSupported,
+            Cli::tr(
+                "this server is saved as the production connection '%1', so stress tests are not allowed. Use --uri "
+                "sandbox: instead, or --environment staging if the server is not in production")
+                .arg(invocation().savedProduction));
 
     if (!m_expected.isEmpty())
         m_outputs.expectation.verdict = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;

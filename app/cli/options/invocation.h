@@ -32,6 +32,13 @@ struct TypedTargets {
     QString familiesFile;
 };
 
+/// What follows for a command if it reaches a server that is saved as production without naming that connection.
+enum class SavedProductionUse : quint8 {
+    Warn,
+    Apply, ///< the server counts as production
+    ApplyToForeignHold, ///< only for a hold that Lockscope did not acquire; see reopenAsProduction()
+};
+
 /// What the command line says to every command, and what those that act on locks have in common.
 struct Invocation {
     QString command;
@@ -41,6 +48,7 @@ struct Invocation {
 
     // What the command is like.
     bool mayWrite = false; ///< it has the option --arm
+    SavedProductionUse savedProductionUse = SavedProductionUse::Warn;
     bool isForOwnLock = false; ///< its family is plain or redlock
     bool worksInOneDatabase = false; ///< nobody has to guess which lock of that name was meant
     bool scansDatabases = false; ///< the databases and key patterns of a saved connection apply
@@ -51,6 +59,7 @@ struct Invocation {
     std::shared_ptr<FamilyFileWatcher> families; ///< loaded
     DeploymentOptions deployment;
     QString keychainConnection; ///< saved, and its password is where we do not read it; empty: none such
+    QString savedProduction; ///< the production connection that has this server's address, if it applies; else empty
     DatabaseChoice savedDatabases; ///< of the saved connection
     QList<QByteArray> savedMatches; ///< of the saved connection
     bool isListenGiven = false; ///< --listen replaces the method of the saved connection
@@ -63,6 +72,7 @@ struct Invocation {
 
     // What acts on locks.
     QString reason;
+    QString ambiguousTtl; ///< as typed, if --ttl has no unit and is no multiple of 1,000; else empty
     bool arm = false; ///< production: this command may write
     bool dryRun = false;
     bool yes = false;

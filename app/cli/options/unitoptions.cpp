@@ -12,6 +12,8 @@ Result<Milliseconds> readMilliseconds(
 
     Result<Milliseconds> read = readDuration(typed, { 1ms, least });
     const bool hasUnit = std::ranges::any_of(typed, [](QChar c) { return c.isLetter(); });
+    if (read && qstrcmp(name, "ttl") == 0)
+        invocation.ambiguousTtl = hasUnit || *read % 1s == 0ms ? QString() : typed.trimmed();
     if (!read || hasUnit || *read == 0ms)
         return read;
 
@@ -28,6 +30,14 @@ Result<Milliseconds> readMilliseconds(
         invocation.notes += unitText;
     }
     return read;
+}
+
+Status checkTtlUnit(const Invocation& invocation)
+{
+    if (invocation.ambiguousTtl.isEmpty())
+        return {};
+    return usage(Cli::tr("--ttl %1 needs a unit: use --ttl %1s for seconds, or --ttl %1ms for milliseconds")
+                     .arg(invocation.ambiguousTtl));
 }
 
 } // namespace lockscope::cli

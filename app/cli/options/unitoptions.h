@@ -20,6 +20,9 @@ enum class TtlWarning : quint8 {
 [[nodiscard]] Result<Milliseconds> readMilliseconds(
     Invocation& invocation, const char* name, const QString& typed, Milliseconds least, TtlWarning warning);
 
+/// For a command after which nothing renews the lock. Errors: Usage, for Invocation::ambiguousTtl.
+[[nodiscard]] Status checkTtlUnit(const Invocation& invocation);
+
 template <typename Place>
 [[nodiscard]] Option::Reader milliseconds(
     Invocation& invocation, const char* name, Place& place, Milliseconds least, TtlWarning warning)

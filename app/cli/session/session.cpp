@@ -2,6 +2,7 @@
 #include "cli/session/session.h"
 #include "cli/output/clitext.h"
 #include "cli/output/linebreaks.h"
+#include "cli/session/savedproduction.h"
 
 #include "base/async/callat.h"
 #include "base/diagnosis.h"
@@ -344,7 +345,8 @@ int Session::report(const Error& error)
     showStatus({});
     if (error.kind == ErrorKind::Cancelled && interrupted())
         return exitStatus(0);
-    m_streams.err->write(errorText(withReadOnlySource(error, m_invocation), m_invocation.command, m_invocation.json));
+    const Error explained = withSavedProduction(withReadOnlySource(error, m_invocation), m_invocation);
+    m_streams.err->write(errorText(explained, m_invocation.command, m_invocation.json));
     return exitStatus(lockscope::exitStatus(error.kind));
 }
 

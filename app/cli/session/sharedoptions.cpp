@@ -5,10 +5,10 @@
 #include "base/files/secretfile.h"
 #include "base/projection.h"
 #include "base/text/bytetext.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/terminalprompt.h"
 #include "connections/givenpassword.h"
 #include "connections/kubeaccess.h"
-#include "connections/locklink.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
@@ -182,16 +182,6 @@ Status applySaved(const SavedConnection& connection, Invocation& invocation)
         invocation.typed.credentials.passwordRefresh.value_or(connection.passwordRefresh));
 }
 
-/// Only a warning, so that saving a connection does not break the scripts that use its address.
-void noteSavedProduction(Invocation& invocation)
-{
-    const Result<SavedConnections> book = SavedConnectionsFile().load();
-    if (const SavedConnection* saved = book ? savedProductionFor(invocation.deployment.specs, *book) : nullptr)
-        invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but production "
-                                      "safeguards apply only with --connection or --environment production")
-                                  .arg(cleanLine(saved->name));
-}
-
 Result<Environment> saidEnvironment(const std::optional<QString>& typed)
 {
     const QString name = typed ? *typed : qEnvironmentVariable("LOCKSCOPE_ENVIRONMENT");
@@ -235,8 +225,7 @@ Status settleServers(Invocation& invocation)
         return fail(said.error());
     // What a shell says of all its servers does not take the protection of one away.
     deployment.environment = *saved && !typed.environment ? stricterOf((*saved)->environment, *said) : *said;
-    if (!*saved && *said == Environment::Unspecified && invocation.mayWrite)
-        noteSavedProduction(invocation);
+    applySavedProduction(invocation);
     return {};
 }
 

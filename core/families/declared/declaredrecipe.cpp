@@ -142,7 +142,7 @@ QByteArray declaredReleaseScript(
     KeyType type, HolderPlace place, bool deletesKey, bool countMarksHeld, bool hasPackedWakeUps)
 {
     const QByteArray wakeUps
-        = hasPackedWakeUps ? QByteArray(wakeUpFunction() + "wake_up(ARGV[4], false)\n") : QByteArray();
+        = hasPackedWakeUps ? QByteArray(wakeUpFunction() + "wake_up(ARGV[4], '', false)\n") : QByteArray();
     const QByteArray body = QByteArray("local wanted, any, deletes_key = ARGV[1], ARGV[2] == '1', ")
         + (deletesKey ? "true\n" : "false\n") + (countMarksHeld ? heldField : "") + finderOf(type, place) + wakeUps
         + release;

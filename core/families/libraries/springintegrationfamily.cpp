@@ -3,6 +3,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/families.h"
 #include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
 #include "families/model/wakeups.h"
@@ -91,6 +92,11 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
     {
         return markedOperatorUuid();
+    }
+    /// Only the release of a UUID wakes the waiters of older versions.
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        return { .format = OwnLockFormat { .newToken = markedOperatorUuid }, .isSelectable = true };
     }
 };
 

@@ -53,7 +53,8 @@ const LuaScript& wakingReleaseScript()
 {
     // Access to side keys doubles the server's time for this script, and most releases need none.
     static const auto release = [](const char* usesLists) {
-        return whileHeld(wakeUpFunction() + "wake_up(ARGV[2], " + usesLists + ")\nreturn redis.call('DEL', KEYS[1])");
+        return whileHeld(
+            wakeUpFunction() + "wake_up(ARGV[2], ARGV[1], " + usesLists + ")\nreturn redis.call('DEL', KEYS[1])");
     };
     static const LuaScript script(sleepersFunction() + "if not may_have_sleepers() then\n" + release("false")
         + "\nend\n" + withSideKeyAccess(release("true"), SideKeyUse::Optional));

@@ -17,7 +17,7 @@ namespace lockscope {
 /// The surrounding script sets the key's TTL, and writes and compares the token of a string.
 struct OwnLockFormat {
     KeyType type = KeyType::String;
-    /// Makes a token for which LockFamily::ownLockFit() is positive. Null for strings, which accept any token.
+    /// Makes a token for which LockFamily::ownLockFit() is positive. A string accepts any token, so it may have none.
     std::function<QByteArray()> newToken {};
     QByteArrayList arguments {}; ///< `args`
     QByteArray isBusy = "false"; ///< expression: another key holds the lock, although this key does not exist

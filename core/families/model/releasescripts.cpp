@@ -24,7 +24,7 @@ end
 
 // After the deletion, so that a server with strict key checks never makes the release depend on the lists.
 constexpr const char* deleteAndWakeSleepers = R"(redis.call('DEL', KEYS[1])
-wake_up(ARGV[5], may_have_sleepers())
+wake_up(ARGV[5], shown, may_have_sleepers())
 return {'released', shown}
 )";
 

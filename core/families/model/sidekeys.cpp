@@ -69,6 +69,7 @@ end
 local redis = {error_reply = real.error_reply, acl_check_cmd = real.acl_check_cmd}
 function redis.call(...) return send(real.call, ...) end
 function redis.pcall(...) return send(real.pcall, ...) end
+function redis.defer(...) deferred[#deferred + 1] = {...} end
 local function run()
 )";
 

@@ -15,6 +15,8 @@
 //   sends the commands that would have created it, such as a wake-up. A deletion is never deferred, because it could
 //   hit the data of the next holder.
 //
+// With `redis.defer('LREM', KEY, …)`, a script asks for the second reply itself, to take back a guessed push.
+//
 // No I/O; any thread.
 
 namespace lockscope {

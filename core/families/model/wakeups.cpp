@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/wakeups.h"
 
+#include "base/randomtoken.h"
+#include "families/declared/declaredfamily.h"
+#include "families/familyregistry.h"
+
+#include <QRegularExpression>
+
 namespace lockscope {
 
 namespace {
@@ -19,20 +25,30 @@ end
 )";
 
 // Most users lack most of these permissions, so denials stay out of the ACL log where the server can predict them
-// (Redis 7).
-constexpr const char* wakeUpSource = R"(local function wake_up(packed, with_lists)
+// (Redis 7). LREM of a missing key changes nothing, and shows on any server that the element can be removed again.
+constexpr const char* wakeUpSource = R"(local function wake_up(packed, token, with_lists)
+    local function is_allowed(...)
+        local known, allowed = pcall(redis.acl_check_cmd, ...)
+        return allowed or not known
+    end
+    local function push(name, element)
+        local is_free = is_allowed('LREM', name, '1', element) and redis.pcall('TYPE', name).ok == 'none'
+        if is_free and redis.pcall('LREM', name, '1', element) == 0
+            and type(redis.pcall('LPUSH', name, element)) == 'number' then
+            redis.defer('LREM', name, '1', element)
+        end
+    end
+    local is_uuid = #token == 36 and string.gsub(token, '%x', '0') == '00000000-0000-0000-0000-000000000000'
     local at = 1
     while at <= #packed do
-        local command, ttl, name_size, message_size, from = string.match(packed, '^(%u+) (%d+) (%d+) (%d+) ()', at)
+        local command, needs_uuid, name_size, size, from = string.match(packed, '^(%u+) (%d) (%d+) (%d+) ()', at)
         local name = string.sub(packed, from, from + name_size - 1)
-        local message = string.sub(packed, from + name_size + 1, from + name_size + message_size)
-        at = from + name_size + message_size + 2
-        if with_lists or command ~= 'LPUSH' then
-            local known, allowed = pcall(redis.acl_check_cmd, command, name, message)
-            if (allowed or not known) and (command ~= 'LPUSH' or redis.pcall('TYPE', name).ok == 'none') then
-                local reply = redis.pcall(command, name, message)
-                if ttl ~= '0' and type(reply) == 'number' then redis.pcall('PEXPIRE', name, ttl) end
-            end
+        local message = string.sub(packed, from + name_size + 1, from + name_size + size)
+        at = from + name_size + size + 2
+        if command == 'LPUSH' then
+            if with_lists and redis.defer and is_allowed(command, name, message) then push(name, message) end
+        elseif (is_uuid or needs_uuid == '0') and is_allowed(command, name, message) then
+            redis.pcall(command, name, message)
         end
     end
 end
@@ -47,14 +63,34 @@ QByteArrayList namespacesOf(const QByteArray& key)
     return prefixes;
 }
 
-WakeUp listWakeUp(WakeUp::Kind kind, QByteArrayView prefix, const QByteArray& key)
+QByteArray wakeUpListOf(QByteArrayView prefix, const QByteArray& key)
 {
-    return { kind, prefix.toByteArray() + key.mid(listLockPrefix.size()), "1", wakeUpListTtlMs };
+    return prefix.toByteArray() + key.mid(listLockPrefix.size());
+}
+
+/// The same throughout the process, because the gate recognizes the release of a kept lease by its bytes.
+const QByteArray& guessedElement()
+{
+    static const QByteArray element = "lockscope-wake-up:" + randomToken();
+    return element;
+}
+
+bool hasIoredfourName(const QByteArray& key)
+{
+    const FamilyRegistry& shipped = FamilyRegistry::builtIn();
+    static const auto* family = dynamic_cast<const DeclaredFamily*>(&shipped.family(shipped.byName("ioredfour")));
+    return family && family->matchesName(key);
 }
 
 } // namespace
 
 const char* WakeUp::command() const { return isPush() ? "LPUSH" : kind == Kind::ShardPublish ? "SPUBLISH" : "PUBLISH"; }
+
+bool WakeUp::appliesTo(const QByteArray& releasedToken) const
+{
+    static const QRegularExpression uuid(QStringLiteral("\\A[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}\\z"));
+    return !needsUuidToken || QString::fromLatin1(releasedToken).contains(uuid);
+}
 
 WakeUps springWakeUps(const QByteArray& key)
 {
@@ -79,23 +115,34 @@ WakeUps prefixWakeUps(const QByteArray& key, const QByteArray& suffix)
     return wakeUps;
 }
 
-WakeUp pythonWakeUp(const QByteArray& key) { return listWakeUp(WakeUp::Kind::Push, pythonSignalPrefix, key); }
+WakeUp pythonWakeUp(const QByteArray& key)
+{
+    return { WakeUp::Kind::Push, wakeUpListOf(pythonSignalPrefix, key), "1", wakeUpListTtlMs };
+}
 
 WakeUps sharedFormWakeUps(const QByteArray& key)
 {
     WakeUps lists;
     if (key.startsWith(listLockPrefix)) {
         for (const QByteArrayView prefix : { pythonSignalPrefix, walrusEventPrefix })
-            lists += listWakeUp(WakeUp::Kind::GuessedPush, prefix, key);
+            lists.append({ WakeUp::Kind::GuessedPush, wakeUpListOf(prefix, key), guessedElement() });
     }
-    return lists + springWakeUps(key) + prefixWakeUps(key, "-release");
+
+    WakeUps channels = springWakeUps(key);
+    for (qsizetype i = channels.size() / 2; i < channels.size(); ++i)
+        channels[i].needsUuidToken = true;
+    if (hasIoredfourName(key))
+        channels += prefixWakeUps(key, "-release");
+    return lists + channels;
 }
+
+QByteArrayList pushRemoval(const WakeUp& guess) { return { "LREM", guess.name, "1", guess.message }; }
 
 QByteArray packedWakeUps(const WakeUps& wakeUps)
 {
     QByteArray packed;
     for (const WakeUp& wakeUp : wakeUps) {
-        packed += QByteArrayList { wakeUp.command(), QByteArray::number(wakeUp.ttlMs),
+        packed += QByteArrayList { wakeUp.command(), QByteArray(wakeUp.needsUuidToken ? "1" : "0"),
             QByteArray::number(wakeUp.name.size()), QByteArray::number(wakeUp.message.size()), wakeUp.name,
             wakeUp.message }
                       .join(' ');

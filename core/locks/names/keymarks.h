@@ -25,6 +25,7 @@ public:
         bool isDiscovered = false; ///< `mark` comes from a trace, not from the operator; never stored
         /// traceTokenId() of the value with which an earlier trace found the key blocking; 0: none. Never stored.
         quint64 blockingTokenId = 0;
+        qint64 takenUntilMs = 0; ///< when the hold of `takenWith` expires: wall clock, ms since the epoch; 0: unknown
 
         [[nodiscard]] bool isMarkedAsLock() const { return mark == KeyMark::Lock && !isDiscovered; }
 

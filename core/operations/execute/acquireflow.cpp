@@ -100,7 +100,7 @@ bool mayChange(ErrorKind kind)
 
 QByteArray newOwnToken(const AcquireRequest& request, const OwnLockPlan& plan, qint64 fence)
 {
-    if (plan.format && plan.format->newToken)
+    if (plan.format && plan.format->newToken && !request.fence)
         return plan.format->newToken();
     return request.fence ? fencedToken(fence) : signedToken();
 }

@@ -70,13 +70,15 @@ bool sparesForeignHold(const ReleaseRequest& request)
     return request.asItsLibrary && !request.mayEndForeignHold && !isTokenOfLockscope(request.token);
 }
 
-/// A release is sent only for a hold that was seen, because another client can acquire the lock with this token before
+/// A change is sent only for a hold that was seen, because another client can acquire the lock with this token before
 /// the script arrives. Errors: those of a release that finds no hold.
-Status checkUnauditedRelease(const LockInspection& seen, const QByteArray& token)
+Status checkUnauditedChange(const LockInspection& seen, const QByteArray& token, bool isTakenToken)
 {
-    if (isForeignHold(seen, token))
+    if (seen.nodes.isEmpty() && !seen.exists)
+        return fail(notHeld(NodeVote::Missing));
+    if (isForeignHold(seen, token, isTakenToken))
         return fail(ErrorKind::NotHeld,
-            OperationText::tr("another client acquired the lock while it was being read; nothing was released"));
+            OperationText::tr("another client acquired the lock while it was being read; nothing was changed"));
     if (seen.nodes.isEmpty())
         return seen.hasToken && !mayBeHeldWith(seen, token) ? Status(fail(notHeld(NodeVote::Taken))) : Status();
 
@@ -312,6 +314,8 @@ void LockTarget::extend(const ExtendRequest& request, Handler<AcquireGrant> hand
     // PEXPIRE with zero deletes the key, which nobody means by prolonging.
     if (request.ttl < 1ms)
         return handler(fail(ErrorKind::Usage, OperationText::tr("the TTL must be at least 1 ms")));
+    if (request.sparesForeignHold)
+        return inspectAndExtend(request, std::move(handler));
     QuorumRound::Question question;
     question.ask = askingFor(ownExtendCall(*m_registry, request.key, request.token, request.ttl));
     question.timeout = request.ttl;
@@ -331,6 +335,21 @@ void LockTarget::extend(const ExtendRequest& request, Handler<AcquireGrant> hand
         handler(std::move(grant));
     };
     askHolders(std::move(question), std::move(held));
+}
+
+void LockTarget::inspectAndExtend(const ExtendRequest& request, Handler<AcquireGrant> handler)
+{
+    auto looked = [self = QPointer(this), request = request, handler = std::move(handler)](
+                      const Result<LockInspection>& seen) mutable {
+        if (!self || !seen)
+            return handler(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
+        if (const Status allowed = checkUnauditedChange(*seen, request.token, false); !allowed)
+            return handler(fail(allowed.error()));
+
+        request.sparesForeignHold = false;
+        self->extend(request, std::move(handler));
+    };
+    inspect(request.key, std::move(looked), { request.token });
 }
 
 void LockTarget::release(const ReleaseRequest& request, Handler<void> handler)
@@ -414,7 +433,7 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
         return handler(fail(ErrorKind::NotSupported, seen.noLock));
 
     if (sparesForeignHold(request)) {
-        if (const Status allowed = checkUnauditedRelease(seen, request.token); !allowed)
+        if (const Status allowed = checkUnauditedChange(seen, request.token, request.isTakenToken); !allowed)
             return handler(allowed);
         if (isQuorum() || ownLockFamily(*m_registry, request.key, request.token) != FamilyId::None)
             return releaseOwn(request, *m_registry, std::move(handler));

@@ -83,6 +83,7 @@ private:
 
     void confirmGone(Handler<void> handler);
     void askHolders(QuorumRound::Question question, Handler<std::vector<RoundAnswer>> handler);
+    void inspectAndExtend(const ExtendRequest& request, Handler<AcquireGrant> handler);
     void releaseOwn(const ReleaseRequest& request, const FamilyRegistry& registry, Handler<void> handler);
     void inspectAndRelease(const ReleaseRequest& request, Handler<void> handler);
     void releaseSeen(const ReleaseRequest& request, const LockInspection& seen, Handler<void> handler);

@@ -98,7 +98,9 @@ private:
     void onLocalType(const QByteArray& key, const Result<QByteArray>& type);
     void onLocated(const QByteArray& key, const Result<Place>& place);
     void sendAgain();
+    void takeDeferred(const ReplyView& commands);
     void sendDeferred();
+    void sendRemovals();
 
     QPointer<Connection> m_connection;
     SideKeyScript m_script;
@@ -110,6 +112,7 @@ private:
     std::optional<Error> m_openSlot; ///< the last TRYAGAIN
     std::optional<Error> m_failure; ///< of a lookup
     QList<QByteArrayList> m_deferred;
+    QList<QByteArrayList> m_removals; ///< of guessed pushes; they follow `m_deferred`
     KeptScriptReply m_reply;
     QByteArrayList m_left;
 };
@@ -117,11 +120,7 @@ private:
 void SideKeyCompletion::onReply(const Result<ReplyView>& reply)
 {
     if (beginsWithWord(reply, deferredWritesWord)) {
-        for (const ReplyView command : reply->at(1)) {
-            m_deferred.emplace_back();
-            for (const ReplyView word : command)
-                m_deferred.last().append(word.toByteArray());
-        }
+        takeDeferred(reply->at(1));
         m_reply = KeptScriptReply(reply->at(2));
         return sendDeferred();
     }
@@ -234,15 +233,45 @@ void SideKeyCompletion::sendAgain()
         m_script.isWanted, m_script.onSent);
 }
 
+void SideKeyCompletion::takeDeferred(const ReplyView& commands)
+{
+    QByteArrayList unsentKeys;
+    for (const ReplyView words : commands) {
+        QByteArrayList command;
+        for (const ReplyView word : words)
+            command.append(word.toByteArray());
+
+        // A list in another slot is only a guess at the library. Looking for its node would slow down ordinary
+        // releases. The script itself reaches such a list if this node has the slot.
+        const QByteArray key = command.value(1);
+        const bool isRemoval = command.value(0) == "LREM";
+        if (!isRemoval && m_isCluster && clusterSlotOf(key) != clusterSlotOf(lock()))
+            unsentKeys.append(key);
+        if (!unsentKeys.contains(key))
+            (isRemoval ? m_removals : m_deferred).append(command);
+    }
+}
+
+/// In one round trip.
+void SideKeyCompletion::sendRemovals()
+{
+    if (m_removals.isEmpty() || !m_connection)
+        return m_handler(m_reply.view(), m_left);
+
+    m_awaited = m_removals.size();
+    for (const QByteArrayList& command : std::as_const(m_removals)) {
+        SideKeyRouter::send(*m_connection, command, [self = shared_from_this()](const Result<QByteArray>& /*count*/) {
+            if (--self->m_awaited == 0)
+                self->m_handler(self->m_reply.view(), self->m_left);
+        });
+    }
+}
+
 /// One after another, so that a key of another type, which rejects the push, does not get the TTL.
 void SideKeyCompletion::sendDeferred()
 {
-    // A list in another slot is only a guess at the library. Looking for its node would slow down ordinary releases.
-    m_deferred.removeIf([this](const QByteArrayList& command) {
-        return m_isCluster && clusterSlotOf(command.value(1)) != clusterSlotOf(lock());
-    });
     if (m_deferred.isEmpty() || !m_connection)
-        return m_handler(m_reply.view(), m_left);
+        return sendRemovals();
 
     const QByteArrayList command = m_deferred.takeFirst();
     SideKeyRouter::send(

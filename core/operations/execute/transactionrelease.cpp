@@ -42,8 +42,8 @@ struct WatchedLock {
     qint64 length = 0;
     QByteArrayList sameValueKeys;
     QHash<QByteArray, QByteArray> wakeUpTypes; ///< the reply to TYPE for each key that a wake-up would push to
+    QByteArrayList removableLists; ///< guessed lists for which the server accepts LREM
     WakeUps pushed;
-    WakeUps pushedInError; ///< guesses whose list was created between TYPE and the push
     bool mayBeBlocked = true;
     bool isDeleted = false;
     std::optional<Error> error; ///< the first one
@@ -290,11 +290,17 @@ void TransactionQueue::sendWakeUps()
     WakeUps& wakeUps = m_jobs.front().transaction.wakeUps;
     if (!m_lock.mayBeBlocked)
         wakeUps.removeIf(std::mem_fn(&WakeUp::isPush));
+    wakeUps.removeIf([this](const WakeUp& wakeUp) { return !wakeUp.appliesTo(m_lock.sample.value); });
 
     for (const WakeUp& wakeUp : std::as_const(wakeUps)) {
         const auto noteType = [name = wakeUp.name](WatchedLock& lock, ReplyView type) {
             lock.wakeUpTypes.insert(name, type.toByteArray());
         };
+        const auto noteRemovable
+            = [name = wakeUp.name](WatchedLock& lock, ReplyView /*count*/) { lock.removableLists.append(name); };
+        // No list has the element yet, so this only shows whether it could be removed again.
+        if (wakeUp.kind == WakeUp::Kind::GuessedPush)
+            send(Command(pushRemoval(wakeUp)), noteRemovable, Errors::Ignore);
         if (wakeUp.isPush())
             send({ "TYPE", wakeUp.name }, noteType, Errors::Ignore);
         else
@@ -309,13 +315,10 @@ void TransactionQueue::pushToLists()
     for (const WakeUp& wakeUp : std::as_const(m_jobs.front().transaction.wakeUps)) {
         const QByteArray type = m_lock.wakeUpTypes.value(wakeUp.name);
         const bool isGuess = wakeUp.kind == WakeUp::Kind::GuessedPush;
-        if (isGuess && type != "none")
+        if (isGuess && (type != "none" || !m_lock.removableLists.contains(wakeUp.name)))
             continue;
 
-        const auto notePush = [wakeUp, isGuess](WatchedLock& lock, ReplyView length) {
-            const bool isForeignList = isGuess && length.toInteger() > 1;
-            (isForeignList ? lock.pushedInError : lock.pushed).append(wakeUp);
-        };
+        const auto notePush = [wakeUp](WatchedLock& lock, ReplyView /*length*/) { lock.pushed.append(wakeUp); };
         if (type == "list")
             send({ "DEL", wakeUp.name }, {}, Errors::Ignore);
         send({ wakeUp.command(), wakeUp.name, wakeUp.message }, notePush, Errors::Ignore);
@@ -327,11 +330,11 @@ void TransactionQueue::pushToLists()
 void TransactionQueue::finishLists()
 {
     for (const WakeUp& wakeUp : std::as_const(m_lock.pushed)) {
-        if (wakeUp.ttlMs > 0)
+        if (wakeUp.kind == WakeUp::Kind::GuessedPush)
+            send(Command(pushRemoval(wakeUp)), {}, Errors::Ignore);
+        else if (wakeUp.ttlMs > 0)
             send({ "PEXPIRE", wakeUp.name, QByteArray::number(wakeUp.ttlMs) }, {}, Errors::Ignore);
     }
-    for (const WakeUp& wakeUp : std::as_const(m_lock.pushedInError))
-        send({ "LREM", wakeUp.name, "1", wakeUp.message }, {}, Errors::Ignore);
     then(&TransactionQueue::reportReleased);
 }
 

@@ -47,12 +47,16 @@ bool isTokenOfLockscope(const QByteArray& token)
     return isOperatorToken(token) || (isSignedToken(unfenced) && !isRandomToken(unfenced));
 }
 
-bool isForeignHold(const LockInspection& lock, const QByteArray& token)
+bool isForeignHold(const LockInspection& lock, const QByteArray& token, bool isTakenToken)
 {
-    // `acquire --token` can store any string, but always with a TTL.
+    const auto hasToken = [&token](const NodeLook& node) { return node.exists && node.token == token; };
+    const bool isHeld = (lock.exists && mayBeHeldWith(lock, token)) || std::ranges::any_of(lock.nodes, hasToken);
+    if (!isHeld || !isTakenToken)
+        return isHeld;
+
+    // `acquire --token` stores a string, and always with a TTL.
     const bool hasTtl = lock.keyDeadline ? *lock.keyDeadline != noDeadline : lock.ttlMs >= 0;
-    const auto lacksTtl
-        = [&token](const NodeLook& node) { return node.exists && node.token == token && node.ttlMs < 0; };
+    const auto lacksTtl = [&hasToken](const NodeLook& node) { return hasToken(node) && node.ttlMs < 0; };
     const bool isBeyondAcquire = lock.type != "string" || !hasTtl || std::ranges::any_of(lock.nodes, lacksTtl);
     return lock.exists && mayBeHeldWith(lock, token) && isBeyondAcquire;
 }

@@ -18,8 +18,9 @@ namespace lockscope {
 
 /// Whether Lockscope has generated the token.
 [[nodiscard]] bool isTokenOfLockscope(const QByteArray& token);
-/// Whether the token holds the lock, or may hold it, in a way that `acquire --token` cannot have stored.
-[[nodiscard]] bool isForeignHold(const LockInspection& lock, const QByteArray& token);
+/// Whether the token holds the lock, or may hold it, although Lockscope did not acquire that hold. `isTakenToken`:
+/// `acquire --token` has stored this token under the key, and its TTL has not run out.
+[[nodiscard]] bool isForeignHold(const LockInspection& lock, const QByteArray& token, bool isTakenToken);
 
 /// The inspection with the token, owner, mode and TTL of this holder instead of those of the first one. It is unchanged
 /// if the token is not one of several holders.

@@ -70,6 +70,11 @@ struct DeadlineRange {
     SteadyTime earliest {};
     SteadyTime latest {};
 };
+/// The audit entry for a release or an extension of a hold that Lockscope did not acquire.
+struct ForeignHoldEntry {
+    qint64 auditId = 0; ///< 0: the log could not be written
+    QString noWayBack {}; ///< why `restore` cannot undo the change, translated; empty if it can
+};
 struct AcquireGrant {
     QByteArray key;
     QByteArray token;
@@ -80,6 +85,7 @@ struct AcquireGrant {
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs
     LockLocation place {};
     QString caution {}; ///< translated: how this lock may harm a library's clients; usually empty
+    std::optional<ForeignHoldEntry> foreign {}; ///< of an extension; no value for a hold of Lockscope's
 
     [[nodiscard]] DeadlineRange deadline() const;
 };
@@ -92,6 +98,10 @@ struct ExtendRequest {
     std::optional<QString> audit {}; ///< as in AcquireRequest
     /// An automatic renewal, which does not wait for the check for a failover. OwnLease repeats it on a new master.
     bool isRenewal = false;
+    bool mayBeForeign = false; ///< the token may be an application's: such a hold is audited, even without `audit`
+    bool refusesForeignHold = false; ///< with `mayBeForeign`: such a hold causes the error NotArmed instead
+    /// Engine thread only. No such hold was found, so one that has begun since is left alone.
+    bool sparesForeignHold = false;
 };
 struct ReleaseRequest {
     QByteArray key;
@@ -99,8 +109,10 @@ struct ReleaseRequest {
     LockLocation place {};
     std::optional<QString> audit {}; ///< as in AcquireRequest
     /// The token may be an application's: read the lock, and release it as its library does, except on a quorum. A
-    /// hold that Lockscope cannot have acquired is audited with its value, even without `audit`.
+    /// hold that Lockscope did not acquire is audited with its value, even without `audit`.
     bool asItsLibrary = false;
+    bool refusesForeignHold = false; ///< with `asItsLibrary`: such a hold causes the error NotArmed instead
+    bool isTakenToken = false; ///< engine thread only: Lockscope has acquired the key with this token of the user's
     /// With `asItsLibrary`: the caller audits the release of such a hold. Otherwise, that hold is left alone.
     bool mayEndForeignHold = false;
     /// Set to clean up a lock that this process has acquired: the release is retried until then. If the lock may
@@ -112,9 +124,8 @@ struct ReleaseRequest {
     std::shared_ptr<QList<NodeAnswer>> votes {};
 };
 struct ReleaseReceipt {
-    bool wasForeign = false; ///< Lockscope cannot have acquired the hold
+    std::optional<ForeignHoldEntry> foreign {}; ///< no value for a hold of Lockscope's
     qint64 auditId = 0; ///< 0: no entry was needed, or the log could not be written
-    QString noWayBack {}; ///< `wasForeign`: why `restore` cannot undo the release, translated; empty if it can
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs; empty if not known
 };
 /// Identifies the detection of writes to one key, which lasts as long as a copy of the ticket exists.
@@ -212,6 +223,7 @@ struct ForceReleaseTarget {
     bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
     QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
     QByteArrayList tokenParts {}; ///< holdPartsOf() the token: a value with these parts is the same hold
+    bool mayBeData = false; ///< Release: refused if the value is too large to save, even with `evenIfLost`
 
     /// Whether `token` is the expected one, or a renewal of it.
     [[nodiscard]] bool expects(const QByteArray& token) const;

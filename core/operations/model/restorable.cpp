@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/restorable.h"
 
+#include "base/text/programtext.h"
 #include "families/familyregistry.h"
 #include "families/libraryhabits.h"
 
@@ -26,6 +27,18 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     return *obstacle == '\0' ? QString() : text(obstacle);
 }
 
+Error unsavableDataError()
+{
+    return makeError(ErrorKind::Usage,
+        textForProgram(QCoreApplication::translate("lockscope::Restore",
+                           "the key is not recognized as a lock, and its value is too large to save for an undo. To "
+                           "release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or "
+                           "mark it first with families --mark KEY lock"),
+            QCoreApplication::translate("lockscope::Restore",
+                "the key is not recognized as a lock, and its value is too large to save for an undo. To release it "
+                "anyway, select only this key and type the confirmation, or mark it as a lock")));
+}
+
 QString restoreCaution(FamilyId family)
 {
     if (family == FamilyId::None || !habitsOf(family).stopsRenewingLostLock)
@@ -48,7 +61,10 @@ bool changedNothing(const AuditEntry& entry)
         QStringLiteral("unneeded") };
     const bool isFailedRelease = entry.action == QLatin1StringView(auditaction::release)
         && entry.oldValueState != OldValueState::None && !takesLockAway(entry);
-    return isFailedRelease || outcomes.contains(entry.outcome);
+    const bool isFailedExtension = entry.action == QLatin1StringView(auditaction::extend)
+        && entry.oldValueState != OldValueState::None && !entry.outcome.isEmpty() && entry.outcome != u"extended"
+        && entry.outcome != releaseOutcomeName(ReleaseOutcome::OutcomeUnknown);
+    return isFailedRelease || isFailedExtension || outcomes.contains(entry.outcome);
 }
 
 bool takesLockAway(const AuditEntry& entry)

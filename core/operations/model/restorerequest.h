@@ -13,6 +13,9 @@ struct RestoreRequest {
     bool onOtherServer = false; ///< explicit: also where server or database are not those of the entry
     bool planOnly = false; ///< looks, and says what would be done; nothing is written
     qint64 batch = 0; ///< AuditIntent::batch
+    /// The operator has typed a confirmation of the later holder, or will be asked for one after this plan. Otherwise,
+    /// a lock that is known to have had another holder is Refused.
+    bool despiteLaterHolder = false;
 };
 
 enum class RestoreOutcome : quint8 {
@@ -20,7 +23,7 @@ enum class RestoreOutcome : quint8 {
     Possible, ///< planOnly: nothing is in the way
     KeyExists, ///< somebody has the key; it was left alone
     Expired, ///< the lock would have ended by itself meanwhile
-    Refused, ///< the server or the gate said no
+    Refused, ///< the server or the gate said no, or a later holder was not confirmed
     OutcomeUnknown
 };
 inline constexpr int restoreOutcomeCount = int(RestoreOutcome::OutcomeUnknown) + 1;
@@ -53,7 +56,7 @@ struct RestoreResult {
     QString reason {}; ///< that was given for the action to undo
     bool isTtlChange = false; ///< only the TTL is restored; KeyExists then means that the hold has changed or ended
     QString caution {}; ///< Possible, Restored: why the restore may not protect the holder; translated; may be empty
-    bool hasLaterHolder = false; ///< a client has held the lock since its release; `caution` names the client
+    bool hasLaterHolder = false; ///< a client has held the lock since its release; `caution` or `error` names it
     bool mayBeSecret = false; ///< `tokenFingerprint` must be neither announced nor exported
 };
 /// What each master of a quorum said to a restore, as the audit log keeps it.

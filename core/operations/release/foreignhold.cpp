@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/foreignhold.h"
 
+#include "base/diagnosis.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/oldvaluereader.h"
 #include "operations/model/serveridentity.h"
+#include "operations/restore/savedttl.h"
 
 #include <QPointer>
 
@@ -13,18 +15,42 @@ namespace {
 
 using ForeignHoldHandler = LockRouter::Handler<std::optional<ForeignHold>>;
 
-/// A value that the server refuses prevents the undo, but not the release.
-void saveForeignHold(LockTarget& target, const ForceReleaseTarget& lock, ForeignHoldHandler done)
+ForeignHold unsavedHold(FamilyId family)
 {
-    auto identified = [target = QPointer(&target), lock, done = std::move(done)](
+    ForeignHold hold { family, {}, {} };
+    hold.value.state = OldValueState::Unreadable;
+    return hold;
+}
+
+/// The undo of an extension is that of `shorten`: it sets the former TTL.
+OldValue ttlBeforeExtension(const LockInspection& seen, const HoldChange& change, Milliseconds newTtl)
+{
+    ForceReleaseTarget lock { change.key, seen.family, change.token };
+    lock.act = LockAct::Shorten;
+    lock.ttlMs = newTtl.count();
+    return canUndoTtlChange(lock) ? savedTtlValue(lock, seen) : OldValue();
+}
+
+/// A value that cannot be read prevents the undo, but not the change, because a job may depend on that.
+void saveForeignHold(LockTarget& target, const LockInspection& seen, const HoldChange& change, ForeignHoldHandler done)
+{
+    auto identified = [target = QPointer(&target), seen, change, done = std::move(done)](
                           const Result<QList<ServerIdentity>>& servers) mutable {
         if (!target)
             return done(fail(ErrorKind::Cancelled));
 
-        ForeignHold hold { lock.family, {}, servers.value_or(QList<ServerIdentity>()) };
-        hold.value.state = OldValueState::Unreadable;
+        ForeignHold hold = unsavedHold(seen.family);
+        hold.servers = servers.value_or(QList<ServerIdentity>());
+        if (change.newTtl) {
+            hold.value = ttlBeforeExtension(seen, change, *change.newTtl);
+            return done(std::optional(std::move(hold)));
+        }
+
+        const ForceReleaseTarget lock { change.key, seen.family, change.token };
         target->readOldValue(lock, [hold, done = std::move(done)](const Result<OldValue>& value) mutable {
-            if (!value && interruptsSaving(value.error()))
+            const bool isRedirect
+                = !value && (value.error().serverCode == "MOVED" || value.error().serverCode == "ASK");
+            if (isRedirect || (!value && value.error().kind == ErrorKind::Cancelled))
                 return done(fail(value.error()));
             hold.value = value.value_or(hold.value);
             done(std::optional(std::move(hold)));
@@ -33,33 +59,44 @@ void saveForeignHold(LockTarget& target, const ForceReleaseTarget& lock, Foreign
     readIdentities(target.masters(), std::move(identified));
 }
 
+/// The change of a string needs fewer commands than an inspection.
+bool forbidsOnlyInspection(const Error& error)
+{
+    return error.kind == ErrorKind::Permission
+        || (error.kind == ErrorKind::NotSupported && troubleOf(error) == Trouble::None);
+}
+
 } // namespace
 
-void readForeignHold(LockRouter& router, const ReleaseRequest& request, ForeignHoldHandler done)
+void readForeignHold(LockRouter& router, const HoldChange& change, ForeignHoldHandler done)
 {
-    if (isTokenOfLockscope(request.token))
+    if (isTokenOfLockscope(change.token))
         return done(std::optional<ForeignHold>());
 
-    const auto read = [request](LockTarget& target, ForeignHoldHandler replied) {
-        auto inspected = [target = QPointer(&target), request, replied = std::move(replied)](
+    const auto read = [change](LockTarget& target, ForeignHoldHandler replied) {
+        auto inspected = [target = QPointer(&target), change, replied = std::move(replied)](
                              const Result<LockInspection>& seen) mutable {
             if (!seen || !target)
                 return replied(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
-            if (!isForeignHold(*seen, request.token))
+            if (!isForeignHold(*seen, change.token, change.isTakenToken))
                 return replied(std::optional<ForeignHold>());
-            saveForeignHold(*target, { request.key, seen->family, request.token }, std::move(replied));
+            saveForeignHold(*target, *seen, change, std::move(replied));
         };
-        target.inspect(request.key, std::move(inspected), { request.token });
+        target.inspect(change.key, std::move(inspected), { change.token });
     };
 
-    auto finished = [done = std::move(done)](Result<std::optional<ForeignHold>> hold) mutable {
-        const ErrorKind kind = hold ? ErrorKind::Internal : hold.error().kind;
-        if (hold || interruptsSaving(hold.error()) || kind == ErrorKind::Cancelled || kind == ErrorKind::Permission)
-            done(std::move(hold));
-        else
-            done(std::optional<ForeignHold>());
-    };
-    router.perform<std::optional<ForeignHold>>(router.routeTo(request.key, request.place), read, std::move(finished));
+    auto finished
+        = [isTaken = change.isTakenToken, done = std::move(done)](Result<std::optional<ForeignHold>> hold) mutable {
+              if (hold || interruptsSaving(hold.error()) || hold.error().kind == ErrorKind::Cancelled)
+                  return done(std::move(hold));
+              if (isTaken || !forbidsOnlyInspection(hold.error()))
+                  return done(std::optional<ForeignHold>());
+
+              ForeignHold unread = unsavedHold(FamilyId::None);
+              unread.isUnread = true;
+              done(std::optional(std::move(unread)));
+          };
+    router.perform<std::optional<ForeignHold>>(router.routeTo(change.key, change.place), read, std::move(finished));
 }
 
 } // namespace lockscope

@@ -7,17 +7,27 @@
 
 namespace lockscope {
 
-/// A hold that Lockscope cannot have acquired, with what an undo of its release needs.
+/// A hold that Lockscope did not acquire, with what an undo of its change needs.
 struct ForeignHold {
     FamilyId family = FamilyId::None;
     OldValue value;
     QList<ServerIdentity> servers;
+    bool isUnread = false; ///< the server does not permit an inspection, so only the token says whose hold it is
 };
 
-/// Reads the hold that `request` would release. The result is empty if there is none, or if it may be Lockscope's own.
-/// A token that Lockscope has generated costs no command. Errors: Permission, Cancelled, or the server did not reply;
-/// the release itself reports other obstacles. `done` is called exactly once. Engine thread.
+/// A release or an extension that is about to be sent.
+struct HoldChange {
+    QByteArray key;
+    QByteArray token;
+    LockLocation place {};
+    bool isTakenToken = false; ///< see isForeignHold()
+    std::optional<Milliseconds> newTtl {}; ///< no value: a release
+};
+
+/// Reads the hold that `change` concerns. The result is empty if there is none, or if Lockscope has acquired it. A
+/// token that Lockscope has generated costs no command. Errors: Cancelled, or the server did not reply to the
+/// inspection; the change itself reports other obstacles. `done` is called exactly once. Engine thread.
 void readForeignHold(
-    LockRouter& router, const ReleaseRequest& request, LockRouter::Handler<std::optional<ForeignHold>> done);
+    LockRouter& router, const HoldChange& change, LockRouter::Handler<std::optional<ForeignHold>> done);
 
 } // namespace lockscope

@@ -36,6 +36,7 @@ ReleaseTally ReleaseTally::of(const ReleaseReview& review)
         if (forecast.isSent()) {
             const QList<ForceReleaseTarget> targets = review.targetsAt(i);
             ++tally.locks;
+            tally.losesData = tally.losesData || review.losesDataAt(i);
             tally.targets += targets.size();
             tally.hasSharedLock = tally.hasSharedLock || targets.constFirst().isOneOfSeveral;
         }
@@ -54,14 +55,16 @@ void ReleaseChallenge::follow(const ReleaseReview& review, const ReleaseTally& t
     const bool hasManyKeys = review.count() == 1 && !tally.hasSharedLock && tally.targets > mostLocksWithoutCount;
     m_count = hasManyKeys ? tally.targets : tally.locks + tally.pending;
     m_highestCount = isTyping ? std::max(m_highestCount, m_count) : m_count;
+    m_losesData = tally.losesData;
     m_key = review.at(tally.riskiest).seen.key;
 }
 
 ReleaseChallenge::Kind ReleaseChallenge::kind() const
 {
-    if (m_highestCount > (m_isProduction ? 1 : mostLocksWithoutCount))
+    const bool isStrict = m_isProduction || m_losesData;
+    if (m_highestCount > (isStrict ? 1 : mostLocksWithoutCount))
         return Kind::Count;
-    return m_isProduction ? Kind::KeyPart : Kind::None;
+    return isStrict ? Kind::KeyPart : Kind::None;
 }
 
 QString ReleaseChallenge::answer() const

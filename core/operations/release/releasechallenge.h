@@ -14,6 +14,7 @@ struct ReleaseTally {
     qsizetype unchecked = 0;
     qsizetype riskiest = 0; ///< the index of the checked lock whose holder is most likely to be alive
     bool hasSharedLock = false; ///< a target is one of several holders
+    bool losesData = false; ///< see ReleaseReview::losesDataAt()
     bool isAllRead = true;
     bool lacksYes = false;
 
@@ -21,7 +22,7 @@ struct ReleaseTally {
 };
 
 /// What the operator types in the window besides the reason: the number of locks above ten, and in production above
-/// one; for one lock in production, a part of its key. A value.
+/// one; for one lock in production, a part of its key. Data that cannot be saved counts as production. A value.
 class ReleaseChallenge {
 public:
     enum class Kind : quint8 { None, Count, KeyPart };
@@ -41,6 +42,7 @@ public:
 
 private:
     const bool m_isProduction;
+    bool m_losesData = false;
     qsizetype m_count = 0;
     qsizetype m_highestCount = 0;
     QByteArray m_key;

@@ -165,6 +165,27 @@ QString doubtOf(const ReleaseCandidate& candidate)
                                                              "is treated as a lock only because you specified it");
 }
 
+bool mayBeApplicationData(const ReleaseCandidate& candidate)
+{
+    const bool isMarked
+        = candidate.mark == KeyMark::Lock || candidate.found.isMarked || candidate.seen.extras->isMarked;
+    return !isMarked && !doubtOf(candidate).isEmpty();
+}
+
+/// The family whose recipe releases the candidate.
+FamilyId releasingFamily(const ReleaseCandidate& candidate, FamilyId chosen)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    if (chosen == FamilyId::None || registry.declared(chosen)
+        || actingFamily(registry, candidate.family()).releaseRecipe().kind != ReleaseKind::SharedForm)
+        return candidate.family();
+
+    const std::optional<ReleaseTransaction> steps = registry.family(chosen).releaseTransaction(candidate.seen.key);
+    const bool onlyPublishes = steps && !steps->wakeUps.isEmpty() && steps->deletedKeys.isEmpty()
+        && steps->siblingKeys.isEmpty() && std::ranges::none_of(steps->wakeUps, &WakeUp::isPush);
+    return onlyPublishes ? chosen : candidate.family();
+}
+
 /// The holders that were shown; none where nothing names them.
 QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
 {
@@ -333,6 +354,8 @@ ReleaseForecast ReleasePlanner::forecastIfConfirmed(const ReleaseCandidate& cand
         return { ReleaseOutcome::Refused,
             makeError(ErrorKind::Usage,
                 ReviewText::tr("the lock has no token, so it can only be released without a token check")) };
+    if (m_isUnattended && losesData(candidate))
+        return { ReleaseOutcome::Refused, unsavableDataError() };
     if (std::optional<Error> refusal
         = predictedRefusal(commonTarget(candidate), candidate.found, serverFacts(candidate)))
         return { ReleaseOutcome::Refused, std::move(refusal) };
@@ -357,6 +380,12 @@ QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCau
     return why.isEmpty() || forecast(candidate).isSent() ? why : QString();
 }
 
+bool ReleasePlanner::losesData(const ReleaseCandidate& candidate) const
+{
+    const bool isTooLarge = candidate.impact && candidate.impact->oldValue == OldValueState::TooLarge;
+    return m_act.act == LockAct::Release && isTooLarge && mayBeApplicationData(candidate);
+}
+
 ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidate) const
 {
     ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token };
@@ -368,6 +397,11 @@ ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidat
     // In a quorum, only one master was asked. The others decide when the script arrives.
     const ReleaseImpact* facts = serverFacts(candidate);
     target.withoutScript = facts && facts->scriptsDisabled && candidate.found.nodes.isEmpty();
+    if (m_act.act == LockAct::Release) {
+        target.family = releasingFamily(candidate, m_chosenFamily);
+        // A confirmation covers only a size that the preview has shown.
+        target.mayBeData = mayBeApplicationData(candidate) && (m_isUnattended || !losesData(candidate));
+    }
     if (m_act.act == LockAct::HandBack && !m_act.newToken.isEmpty()) {
         target.newToken = m_act.newToken;
     } else if (m_act.act == LockAct::HandBack) {

@@ -64,6 +64,10 @@ public:
     /// Whether an operator sees a preview and then confirms it, which is the default.
     void setPreviewed(bool isPreviewed) { m_isPreviewed = isPreviewed; }
     [[nodiscard]] bool isPreviewed() const { return m_isPreviewed; }
+    /// Whether the action is sent without a typed confirmation, as with --yes.
+    void setUnattended(bool isUnattended) { m_isUnattended = isUnattended; }
+    /// A string whose library is unknown is released as a lock of this library, if that only adds notifications.
+    void chooseFamily(FamilyId family) { m_chosenFamily = family; }
     void setTakenOver(const TakenOverLocks& taken) { m_taken = taken; }
     /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
     void includeOtherKeys(qsizetype limit) { m_keyLimit = limit; }
@@ -89,6 +93,8 @@ public:
     [[nodiscard]] ReleaseForecast forecast(const ReleaseCandidate& candidate) const;
     /// Why the caution applies, translated; empty if it does not, or if the lock would not be sent.
     [[nodiscard]] QString cautionFor(const ReleaseCandidate& candidate, ReleaseCaution caution) const;
+    /// Whether a release would delete a key that may be data, and that is known to be too large to save.
+    [[nodiscard]] bool losesData(const ReleaseCandidate& candidate) const;
     /// At least one, whether or not the lock would be sent.
     [[nodiscard]] QList<ForceReleaseTarget> targetsOf(const ReleaseCandidate& candidate) const;
     /// One for each target, or a single one if the lock would not be sent.
@@ -103,6 +109,8 @@ private:
     ReleaseAct m_act;
     ReleaseAim m_aim = ReleaseAim::Shown;
     bool m_isPreviewed = true;
+    bool m_isUnattended = false;
+    FamilyId m_chosenFamily = FamilyId::None;
     qsizetype m_keyLimit = 0; // 0: other keys with the same token are never included
     TakenOverLocks m_taken;
     QHash<int, ReleaseImpact> m_serverFacts; // by family; for locks whose own impact was not read

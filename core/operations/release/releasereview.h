@@ -36,6 +36,8 @@ public:
     /// False if nobody sees a preview before the action, so that no time passes in which a holder could begin another
     /// hold. Call it before the first read.
     void setPreviewed(bool isPreviewed) { m_planner.setPreviewed(isPreviewed); }
+    void setUnattended(bool isUnattended) { m_planner.setUnattended(isUnattended); } ///< see ReleasePlanner
+    void chooseFamily(FamilyId family) { m_planner.chooseFamily(family); } ///< see ReleasePlanner
     /// Uses the client tracking that was started before the scan. Call it before the first read.
     void useTracking(TrackingTicket ticket) { m_tracking = std::move(ticket); }
 
@@ -135,6 +137,8 @@ public:
     {
         return m_planner.cautionFor(at(index), caution);
     }
+    /// Whether the release of this lock needs a typed confirmation in any environment; see ReleasePlanner::losesData().
+    [[nodiscard]] bool losesDataAt(qsizetype index) const { return m_planner.losesData(at(index)); }
     void accept(ReleaseCaution caution, bool accepted) { m_accepted[size_t(caution)] = accepted; }
     [[nodiscard]] bool isAccepted(ReleaseCaution caution) const { return m_accepted[size_t(caution)]; }
     /// A caution applies, and nobody has said yes to it.

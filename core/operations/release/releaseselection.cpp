@@ -5,10 +5,12 @@
 #include "assessment/holdidentity.h"
 #include "base/projection.h"
 #include "base/text/bytetext.h"
+#include "base/text/globpattern.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "locks/lockage.h"
+#include "operations/release/baretoken.h"
 #include "operations/release/holdcondition.h"
 #include "table/holdermatch.h"
 #include "table/unknownage.h"
@@ -35,9 +37,8 @@ QList<LockRecord> holdsOfLock(const LockRecord& lock)
     return holds.isEmpty() ? QList<LockRecord> { lock } : holds;
 }
 
-QString firstKeysText(const QByteArrayList& keys)
+QString firstKeysText(const QByteArrayList& keys, qsizetype mostNamed = 5)
 {
-    constexpr qsizetype mostNamed = 5;
     QStringList names;
     for (const QByteArray& key : keys.mid(0, mostNamed))
         names += displayText(key);
@@ -52,6 +53,19 @@ BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
         SelectionText::tr(
             "these locks have too many holders to read in full, and unread holders will not be released: %1")
             .arg(firstKeysText(keys)) };
+}
+
+BlindSpot accidentalKeysSpot(QByteArrayList keys)
+{
+    constexpr qsizetype mostNamed = 100;
+    std::ranges::sort(keys);
+    return { BlindSpot::Kind::NotChecked,
+        SelectionText::tr(
+            "%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look "
+            "the same: %1. To include such keys, add --possible, or select them by a pattern with a "
+            "literal start, by key or by holder",
+            nullptr, pluralCount(keys.size()))
+            .arg(firstKeysText(keys, mostNamed)) };
 }
 
 /// Whether the filter's answer depends on renewals or waiters that nothing has counted.
@@ -115,7 +129,13 @@ ReleaseSelection ReleaseSelection::ofListing(
                 selection.m_onlyByName.append(lock.key);
             continue;
         }
-        if (verdictOf(lock) != Verdict::Lock && !rules.includesPossible)
+        const bool isLock = verdictOf(lock) == Verdict::Lock;
+        if (isLock && !rules.includesPossible && selection.mayBeAccidental(lock)) {
+            if (selection.matches(lock))
+                selection.m_accidental.append(lock.key);
+            continue;
+        }
+        if (!isLock && !rules.includesPossible)
             selection.m_possible += selection.matches(lock) ? 1 : 0;
         else if (dependsOnUnmeasuredCount(rules.filter, lock, now))
             unmeasured.append(lock.key);
@@ -201,6 +221,16 @@ bool ReleaseSelection::matches(const LockRecord& lock) const
     return filter.accepts(lock, m_now) || std::ranges::any_of(holdsOfLock(lock), [&](const LockRecord& hold) {
         return filter.accepts(hold, m_now) && dependsOnHolder(filter, hold, m_now);
     });
+}
+
+/// Whether the key may be an application's session, which the operator did not think of.
+bool ReleaseSelection::mayBeAccidental(const LockRecord& lock) const
+{
+    const auto namesStart = [&lock](const QByteArray& pattern) {
+        return !globLiteralHead(pattern).isEmpty() && globMatches(pattern, lock.key);
+    };
+    return std::ranges::none_of(m_rules.patterns, namesStart) && !m_rules.filter.namesKeyOrHolder(lock)
+        && isOnlyRandomValue(lock, m_now);
 }
 
 /// A lock that was selected by its holder or its state is never released from another holder, even without a token
@@ -292,6 +322,8 @@ void ReleaseSelection::noteOmissions()
             SelectionText::tr("%n locks were skipped because their age could not be verified (%1): %2", nullptr,
                 pluralCount(reason->size()))
                 .arg(reason.key(), firstKeysText(*reason)) });
+    if (!m_accidental.isEmpty())
+        m_coverage.add(accidentalKeysSpot(m_accidental));
     QByteArrayList presumed;
     for (const Selected& one : std::as_const(m_presumed))
         presumed.append(one.lock.key);

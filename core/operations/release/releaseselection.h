@@ -19,6 +19,7 @@ public:
         LockFilter filter {};
         bool includesPossible = false; ///< ofListing(): also select possible locks
         bool acceptsUnprovenAges = false; ///< an age condition matches the age that a list shows
+        QByteArrayList patterns {}; ///< ofListing(): those that the listing was made with, as for --match
     };
 
     ReleaseSelection() = default; ///< selects nothing
@@ -76,6 +77,7 @@ private:
 
     ReleaseSelection(const WatchStatus& status, const Rules& rules, SteadyTime now);
     [[nodiscard]] bool matches(const LockRecord& lock) const;
+    [[nodiscard]] bool mayBeAccidental(const LockRecord& lock) const;
     void add(const LockRecord& lock);
     [[nodiscard]] std::shared_ptr<const HoldCondition> conditionOf(const Selected& one) const;
     void addByAge(const LockRecord& lock, bool isPicked);
@@ -97,6 +99,7 @@ private:
     QMap<QString, QByteArrayList> m_unprovenAges; ///< the keys of `m_skipped`, by cause
     QByteArrayList m_unknownAges; ///< keys that do not match as listed, but might at their true age
     QByteArrayList m_onlyByName;
+    QByteArrayList m_accidental; ///< matching keys that mayBeAccidental() has left out
     qsizetype m_possible = 0;
     qsizetype m_taken = 0;
     qsizetype m_batches = 0;

@@ -65,6 +65,15 @@ bool mayHaveRemovedSavedValue(const AuditNodeResult& node)
     return mayHaveRun && !node.error.endsWith(unsavedValueNote);
 }
 
+Error laterHolderRefusal(const QString& caution, qint64 entry)
+{
+    const QString wayOn = textForProgram(
+        RestoreText::tr("To restore the lock anyway, run restore %1 in a terminal, without --yes and --batch, and type "
+                        "the confirmation."),
+        RestoreText::tr("To restore the lock anyway, select entry %1 in the audit log, and type the confirmation."));
+    return makeError(ErrorKind::Usage, caution + u' ' + wayOn.arg(entry));
+}
+
 } // namespace
 
 RestoreTask::RestoreTask(LockWriter& writer, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
@@ -181,10 +190,6 @@ void RestoreTask::onCompared(bool isOurs)
 
 void RestoreTask::findLaterHolders()
 {
-    // RestoreBatch keeps the holders that its check has found, so that each part need not read the recordings again.
-    if (m_request.batch != 0 && !m_request.planOnly)
-        return takeLaterHolders({});
-
     m_steps.findLaterHolders(m_old.entry, [self = QPointer(this)](const LaterHolders& observed) {
         if (!self)
             return;
@@ -386,6 +391,10 @@ void RestoreTask::onLook()
         return finish(fail(notReached()));
     if (m_result.outcome == RestoreOutcome::Possible && m_result.ttlMs == 0)
         m_result.outcome = RestoreOutcome::Expired;
+    if (m_result.outcome == RestoreOutcome::Possible && m_result.hasLaterHolder && !m_request.despiteLaterHolder) {
+        m_result.outcome = RestoreOutcome::Refused;
+        m_result.error = laterHolderRefusal(m_laterHolderCaution, m_old.entry.id);
+    }
     if (m_result.outcome == RestoreOutcome::Possible && !m_request.planOnly)
         return record(m_result.ttlMs);
     m_result.nodes.clear();

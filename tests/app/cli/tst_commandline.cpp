@@ -212,7 +212,7 @@ void CommandLineTest::wrongUsageIsStatusTwo_data()
     row("acquire k --wait -1");
     row("acquire k --");
     row("extend k --token t");
-    row("extend k --ttl 5");
+    row("extend k --ttl 5s");
     row("release k");
     row("release k --token t --token-file f");
     row("force-release");
@@ -314,7 +314,7 @@ void CommandLineTest::optionsReachTheirPlaces()
 void CommandLineTest::optionsMayStandBeforeTheCommand()
 {
     const auto parsed
-        = parseCommandLine(QStringLiteral("--timeout 9 acquire --ttl 5 key --wait 7").split(QLatin1Char(' ')));
+        = parseCommandLine(QStringLiteral("--timeout 9 acquire --ttl 5s key --wait 7").split(QLatin1Char(' ')));
     VERIFY_RESULT(parsed);
     QCOMPARE(parsed->command->invocation().command, QStringLiteral("acquire"));
     QCOMPARE(parsed->command->invocation().key(), QByteArray("key"));

@@ -13,6 +13,8 @@ private Q_SLOTS:
     void switchesAreReadHoweverTheyAreWritten_data();
     void switchesAreReadHoweverTheyAreWritten();
     void whatIsNotUnderstoodIsHeldToTheSafeSide();
+    void aProductionTagIsKept();
+    void theMasterKeepsItsUser();
     void aCertificateMeansTls();
     void databasesAreNumbers_data();
     void databasesAreNumbers();
@@ -81,6 +83,35 @@ void ConnectionImportTest::whatIsNotUnderstoodIsHeldToTheSafeSide()
     const ImportedConnection production = entry(R"("environment":"PROD")");
     QCOMPARE(production.connection.environment, Environment::Production);
     QVERIFY(production.connection.readOnly && production.notes.isEmpty());
+}
+
+void ConnectionImportTest::aProductionTagIsKept()
+{
+    for (const char* fields : { R"("tags":[{"key":"team","value":"shop"},{"key":"environment","value":"production"}])",
+             R"("environment":"development","tags":[{"key":"Env","value":"PROD"}])" }) {
+        const SavedConnection tagged = entry(fields).connection;
+        QVERIFY2(tagged.environment == Environment::Production && tagged.readOnly, fields);
+    }
+    const SavedConnection staging = entry(R"("tags":[{"key":"environment","value":"staging"}])").connection;
+    QVERIFY(staging.environment == Environment::Staging && !staging.readOnly);
+    const SavedConnection other = entry(R"("tags":[{"key":"team","value":"production"}])").connection;
+    QVERIFY(other.environment == Environment::Unspecified && !other.readOnly);
+}
+
+void ConnectionImportTest::theMasterKeepsItsUser()
+{
+    const ImportedConnection one
+        = entry(R"("username":"app","sentinelOptions":{"masterName":"main","nodePassword":"second"})");
+    QCOMPARE(one.connection.specs.first().user, QStringLiteral("app"));
+    QCOMPARE(one.connection.specs.first().sentinelUser, QString());
+    QCOMPARE(one.password.reveal(), QByteArray("second"));
+    QCOMPARE(one.sentinelPassword.reveal(), QByteArray("s3cret"));
+
+    // RedisInsight has a user for each.
+    const ImportedConnection two
+        = entry(R"("username":"watch","sentinelMaster":{"name":"main","username":"app","password":"second"})");
+    QCOMPARE(two.connection.specs.first().user, QStringLiteral("app"));
+    QCOMPARE(two.connection.specs.first().sentinelUser, QStringLiteral("watch"));
 }
 
 void ConnectionImportTest::aCertificateMeansTls()

@@ -10,6 +10,7 @@
 #include "jump/jumpdialog.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
+#include "operations/release/releasechallenge.h"
 #include "past/holdspanel.h"
 #include "problems/incidentfile.h"
 #include "story/storypage.h"
@@ -39,7 +40,7 @@ private Q_SLOTS:
     void onTheAuditPageUndoTakesTheSelectedEntry();
     void anEndedIncidentListsItsRestore();
     void aLaterHolderNeedsConsent();
-    void aLockWithALaterHolderStartsUnchecked();
+    void aBatchSkipsALockWithALaterHolder();
 
 private:
     /// Acquires the locks for `holder`, and force-releases them.
@@ -161,17 +162,19 @@ void WindowUndoTest::aLaterHolderNeedsConsent()
     const QList<ForceReleaseResult> released = release({ "lock:a" });
     release({ "lock:a" }, "worker-9:52");
     undo(released);
-    const auto consent = [this] { return m_live->part<QCheckBox>("despiteLaterHolder"); };
+    const auto consent = [this] { return m_live->part<QLineEdit>("despiteLaterHolder"); };
     QTRY_VERIFY_WITH_TIMEOUT(consent() && consent()->isVisible(), releasePatience);
-    QVERIFY(!consent()->isChecked() && !restoreButton()->isEnabled());
+    QTest::keyClicks(consent(), u"yes"_s);
+    QVERIFY(!restoreButton()->isEnabled());
     keepPictures(*dialog(), u"undo-one"_s);
 
-    consent()->click();
+    consent()->clear();
+    QTest::keyClicks(consent(), distinctiveKeyPart("lock:a"));
     restoreButton()->click();
     QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "GET", "lock:a" }), processToken("worker-7:41", 1), releasePatience);
 }
 
-void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
+void WindowUndoTest::aBatchSkipsALockWithALaterHolder()
 {
     const QList<ForceReleaseResult> released = release({ "lock:a", "lock:b" });
     m_live->hold("lock:b", processToken("worker-9:52", 2));
@@ -184,19 +187,13 @@ void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
     auto* restore = m_live->part<QPushButton>("restoreAll");
     QTRY_VERIFY_WITH_TIMEOUT(restore->isEnabled(), releasePatience);
     QAbstractItemModel* rows = batch->findChild<QTableView*>()->model();
-    QCOMPARE(rows->index(1, RestoreListModel::Key).data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
-    const auto plan = await(m_live->window->deployment()->restore({ released.at(1).auditId, {}, false, true }));
-    QVERIFY(plan && !plan->caution.isEmpty());
-    QCOMPARE(rows->index(1, RestoreListModel::State).data().toString(), plan->caution);
+    QVERIFY(!rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole));
+    QVERIFY(rows->index(1, RestoreListModel::State).data().toString().contains(u"worker-9"));
     keepPictures(*batch, u"undo-batch"_s);
 
     restore->click();
     QTRY_VERIFY_WITH_TIMEOUT(batch->isFinished(), releasePatience);
     QCOMPARE(m_live->cli.ask({ "KEYS", "*" }), "lock:a");
-
-    rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole);
-    restore->click();
-    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "2", releasePatience);
 }
 
 } // namespace lockscope

@@ -51,6 +51,7 @@ private Q_SLOTS:
     void anOpenDialogFollowsTheWorld();
     void dataNeedsAYesOfItsOwn();
     void whatCannotBePutBackNeedsAYesOfItsOwn();
+    void dataThatCannotBeSavedNeedsATypedConfirmation();
     void changedBetweenLookAndRelease();
     void whateverHoldsIt();
     void goneMeanwhile();
@@ -248,6 +249,27 @@ void ForceReleaseDialogTest::whatCannotBePutBackNeedsAYesOfItsOwn()
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
     QVERIFY(m_fake->forceReleases().first().evenIfLost);
+}
+
+void ForceReleaseDialogTest::dataThatCannotBeSavedNeedsATypedConfirmation()
+{
+    LockRecord report;
+    report.key = "report:2026";
+    report.token = "{}";
+    report.ownVerdict = Verdict::None;
+    m_fake->putRecord(report);
+    m_fake->setImpact([](ReleaseImpact& impact) { impact.oldValue = OldValueState::TooLarge; });
+    openFor({ "report:2026" });
+    QTRY_VERIFY(m_dialog->review().allLooked());
+    giveReason();
+    for (const char* caution : { "cautionNoLock", "cautionNoWayBack" })
+        m_dialog->findChild<QWidget*>(QLatin1StringView(caution))->findChild<QCheckBox*>()->click();
+    QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
+
+    QTest::keyClicks(m_dialog->findChild<TypedConfirmation*>(), QStringLiteral("2026"));
+    QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
+    QTRY_VERIFY(m_dialog->review().finished());
+    QVERIFY(!m_fake->forceReleases().first().targets.first().mayBeData);
 }
 
 void ForceReleaseDialogTest::changedBetweenLookAndRelease()

@@ -523,7 +523,7 @@ void ClientsPageTest::thePageNamesWhoShortenedATtl()
     QVERIFY(ShellFixture::settle(m_tab));
 
     m_server->cli.setEnvironment(u"LOCKSCOPE_AUDIT_FILE"_s, m_window->folder.filePath(u"audit.sqlite"_s));
-    const QString action = u"force-release lock:job --any-token --yes --reason stuck --act shorten --ttl 300"_s;
+    const QString action = u"force-release lock:job --any-token --yes --reason stuck --act shorten --ttl 300ms"_s;
     const std::unique_ptr<QProcess> cli = m_server->cli.start(action.split(u' '));
     QTRY_COMPARE_WITH_TIMEOUT(cli->state(), QProcess::NotRunning, clientsPatience);
     QVERIFY2(cli->exitCode() == 0, cli->readAllStandardError().constData());

@@ -7,14 +7,17 @@
 using namespace lockscope;
 using namespace Qt::StringLiterals;
 
-/// `release` of a hold that Lockscope cannot have acquired is audited, and can be undone.
+/// `release` and `extend` of a hold that Lockscope did not acquire are audited, and can be undone.
 class CliForeignReleaseTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
+    void init();
     void isAuditedAndUndone_data();
     void isAuditedAndUndone();
+    void anExtensionIsAuditedAndUndone();
     void ownHoldsLeaveNoEntry();
+    void aLaterHoldWithTheSameTokenIsForeign();
+    void anUnreadableHoldIsAuditedAndChanged();
     void aRefusedReleaseCannotBeUndone();
     void anUnwritableLogIsOnlyReported();
 
@@ -24,6 +27,12 @@ private:
 
     std::unique_ptr<CliFixture> m_cli;
 };
+
+void CliForeignReleaseTest::init()
+{
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
+}
 
 void CliForeignReleaseTest::isAuditedAndUndone_data()
 {
@@ -39,6 +48,14 @@ void CliForeignReleaseTest::isAuditedAndUndone_data()
         << "order:17"_ba
         << "HSET locks order:17 7f9c2ba4e88f827d616045507605853e order:18 4e4b6916fb79b98d65062312ee52f2e6"_ba
         << "HGET locks order:17"_ba;
+    QTest::newRow("string with a TTL") << "lock:a"_ba
+                                       << "web-1:11"_ba
+                                       << "SET lock:a web-1:11 EX 600"_ba
+                                       << "GET lock:a"_ba;
+    QTest::newRow("session") << "session:9"_ba
+                             << "hello"_ba
+                             << "SET session:9 hello EX 600"_ba
+                             << "GET session:9"_ba;
     QTest::newRow("string without a TTL") << "lock:a"_ba
                                           << "web-1:11"_ba
                                           << "SET lock:a web-1:11"_ba
@@ -73,16 +90,68 @@ void CliForeignReleaseTest::isAuditedAndUndone()
     QCOMPARE(run("restore " + QByteArray::number(auditId) + " --yes").status, 0);
 }
 
+void CliForeignReleaseTest::anExtensionIsAuditedAndUndone()
+{
+    ask("SET lock:a web-1:11 EX 6000");
+    QCOMPARE(run("extend lock:a --token web-2:22 --ttl 10m").status, 1);
+    QCOMPARE(run("extend lock:b --token web-1:11 --ttl 10m").status, 1);
+    QCOMPARE(run("audit --json").lines().size(), 0);
+
+    const CliResult extended = run("extend lock:a --token web-1:11 --ttl 10m");
+    QVERIFY2(extended.status == 0 && extended.err.contains("restore 1"), extended.err.constData());
+    QVERIFY(ask("TTL lock:a").toInt() <= 600);
+    QCOMPARE(run("audit --json").lines().value(0).value("outcome"_L1).toString(), u"extended"_s);
+
+    const CliResult restored = run("restore 1 --yes");
+    QVERIFY2(restored.status == 0, QByteArray(restored.out + restored.err).constData());
+    QVERIFY(ask("TTL lock:a").toInt() > 5000);
+}
+
 void CliForeignReleaseTest::ownHoldsLeaveNoEntry()
 {
-    for (const char* options : { "--family redisson", "--family symfony", "--fence", "--token mine" }) {
+    for (const char* options : { "--family redisson", "--family symfony", "--fence", "--token mine", "--token 730416",
+             "--token 1", "--token web-1:11", "--token 7f9c2ba4e88f827d616045507605853e" }) {
         const QByteArray token
-            = run("acquire lock:a --json "_ba + options).json().value("token"_L1).toString().toUtf8();
-        const CliResult released = run("release lock:a --token " + token);
-        QCOMPARE(released.status, 0);
-        QCOMPARE(released.err, "");
+            = run("acquire lock:a --ttl 10m --json "_ba + options).json().value("token"_L1).toString().toUtf8();
+        for (const char* command : { "extend lock:a --ttl 20m", "release lock:a" }) {
+            const CliResult changed = run(command + " --token "_ba + token);
+            QVERIFY2(changed.status == 0 && changed.err.isEmpty(), QByteArray(options + changed.err).constData());
+        }
     }
     QCOMPARE(run("audit --json").lines().size(), 0);
+}
+
+void CliForeignReleaseTest::aLaterHoldWithTheSameTokenIsForeign()
+{
+    QCOMPARE(run("acquire lock:a --token web-1:11 --ttl 10m").status, 0);
+    QCOMPARE(run("release lock:a --token web-1:11").status, 0);
+    QCOMPARE(run("acquire lock:b --token web-1:11 --ttl 10m").status, 0);
+    QCOMPARE(run("extend lock:b --token web-1:11 --ttl 1s").status, 0);
+    QTRY_COMPARE_WITH_TIMEOUT(ask("EXISTS lock:b"), "0", 60'000);
+    QCOMPARE(run("audit --json").lines().size(), 0);
+
+    for (const QByteArray& key : { "lock:a"_ba, "lock:b"_ba }) {
+        ask("SET " + key + " web-1:11 EX 600");
+        QVERIFY2(run("release " + key + " --token web-1:11").err.contains("to undo"), key.constData());
+    }
+}
+
+void CliForeignReleaseTest::anUnreadableHoldIsAuditedAndChanged()
+{
+    const QByteArray login = " --token web-1:11 --quiet --uri " + m_cli->uri().toUtf8() + " --user limited";
+    ask("SET lock:a web-1:11 EX 600");
+    ask("ACL SETUSER limited on nopass ~* +ping +get +del +pexpire +eval");
+    for (const char* command : { "extend lock:a --ttl 20m", "release lock:a" }) {
+        const CliResult changed = run(command + login);
+        QVERIFY2(changed.status == 0 && changed.err.contains("cannot be restored"), changed.err.constData());
+    }
+    QCOMPARE(ask("EXISTS lock:a"), "0");
+
+    ask("SET lock:a web-1:11 EX 600");
+    ask("ACL SETUSER limited +@all -dump");
+    QVERIFY(run("release lock:a" + login).err.contains("DUMP"));
+    QCOMPARE(ask("EXISTS lock:a"), "0");
+    QCOMPARE(run("audit --json").lines().size(), 3);
 }
 
 void CliForeignReleaseTest::aRefusedReleaseCannotBeUndone()
@@ -102,9 +171,11 @@ void CliForeignReleaseTest::anUnwritableLogIsOnlyReported()
     m_cli->setEnvironment(u"LOCKSCOPE_AUDIT_FILE"_s, u"/dev/null/audit.sqlite"_s);
     ask("SET lock:a web-1:11");
 
-    const CliResult released = run("release lock:a --token web-1:11");
-    QCOMPARE(released.status, 0);
-    QVERIFY2(released.err.contains("cannot be restored: the audit log"), released.err.constData());
+    for (const char* command : { "extend lock:a --ttl 10m", "release lock:a" }) {
+        const CliResult changed = run(command + " --token web-1:11 --quiet"_ba);
+        QCOMPARE(changed.status, 0);
+        QVERIFY2(changed.err.contains("cannot be restored: the audit log"), changed.err.constData());
+    }
     QCOMPARE(ask("EXISTS lock:a"), "0");
 }
 

@@ -236,7 +236,8 @@ void CliOwnFormatsTest::releaseWakesWaiters_data()
     };
     row("python-redis-lock", "lock:a", "", "BLPOP lock-signal:a 0");
     row("walrus", "lock:a", "", "BLPOP lock.event:a 0");
-    row("ioredfour", "mail:lock:a", "", "SUBSCRIBE mail:lock-release");
+    row("ioredfour", "lock:mail:a", "", "SUBSCRIBE lock:mail-release");
+    row("Spring 6", "shop:a", " --family spring-integration", "SUBSCRIBE shop-channel");
     row("numeric token", "lock:a", " --token 4711", "BLPOP lock-signal:a 0");
     row("declared string", "bill:7", "", "BLPOP signal:7 0");
     row("declared hash", "import:7", "", "SUBSCRIBE wake:7");

@@ -194,7 +194,7 @@ void CliRecordingsTest::anOperatorIsNotTheHolder()
     QVERIFY2(story.contains("restored by ") && !story.contains("renewed"), story.constData());
     QVERIFY(run(QStringLiteral("history --json --in ") + m_file).out.contains(R"("restorer":")"));
 
-    QCOMPARE(run(action + QStringLiteral(" --act shorten --ttl 100")).status, 0);
+    QCOMPARE(run(action + QStringLiteral(" --act shorten --ttl 100ms")).status, 0);
     QTRY_VERIFY(run(QStringLiteral("history lock:job --in ") + m_file).out.contains(" shortened the TTL"));
     QVERIFY(run(QStringLiteral("history --in ") + m_file).out.contains(R"( shortened the TTL: "stuck")"));
     stop(*recorder);

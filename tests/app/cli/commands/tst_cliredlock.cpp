@@ -113,7 +113,7 @@ void CliRedlockTest::theFamilyMustFitTheMasters_data()
 {
     QTest::addColumn<QString>("arguments");
     QTest::addColumn<bool>("several");
-    for (const auto& command : { QStringLiteral("acquire lock:a"), QStringLiteral("extend lock:a --token t --ttl 9"),
+    for (const auto& command : { QStringLiteral("acquire lock:a"), QStringLiteral("extend lock:a --token t --ttl 9ms"),
              QStringLiteral("release lock:a --token t") }) {
         QTest::addRow("plain, %s", qPrintable(command)) << command + QStringLiteral(" --family plain") << true;
         QTest::addRow("redlock, %s", qPrintable(command)) << command + QStringLiteral(" --family redlock") << false;

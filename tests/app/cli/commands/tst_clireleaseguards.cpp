@@ -7,6 +7,7 @@
 
 #include <QFile>
 #include <QJsonArray>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace lockscope;
@@ -218,6 +219,11 @@ static QByteArray largeValue()
 void CliReleaseGuardsTest::whatCannotComeBackIsSaid()
 {
     m_cli->ask({ "SET", "lock:a", largeValue(), "PX", "60000" });
+    const auto mark = [this](const char* as) {
+        return m_cli->run(QStringLiteral("families --mark lock:a %1").arg(QLatin1StringView(as)).split(u' ')).status;
+    };
+    QCOMPARE(mark("lock"), 0);
+    const auto forget = qScopeGuard([&mark] { mark("forget"); });
     const QStringList options { QStringLiteral("lock:a"), QStringLiteral("--any-token"), QStringLiteral("--quiet") };
     const auto wayBack = [](const CliResult& result, QLatin1StringView list) {
         return result.json()

@@ -40,15 +40,14 @@ void CliTypedTest::aBareNumberNamesItsUnit_data()
 {
     QTest::addColumn<bool>("isNamed");
     QTest::addColumn<bool>("isNamedIfQuiet");
-    QTest::newRow("acquire a --ttl 3600") << true << false;
-    QTest::newRow("acquire a --ttl 3601") << false << false;
+    QTest::newRow("acquire a --ttl 3000") << true << false;
+    QTest::newRow("acquire a --ttl 4000") << false << false;
     QTest::newRow("acquire a --ttl 3600ms") << false << false;
-    QTest::newRow("acquire a --ttl 99") << true << true;
     QTest::newRow("acquire a --wait 1") << true << false;
     QTest::newRow("acquire a --wait 0") << false << false;
-    QTest::newRow("extend a --token t --ttl 600") << true << false;
+    QTest::newRow("extend a --token t --ttl 1000") << true << false;
     QTest::newRow("ask a --wait 60") << true << false;
-    QTest::newRow("force-release a --any-token --dry-run --act shorten --ttl 9999") << true << true;
+    QTest::newRow("force-release a --any-token --dry-run --act shorten --ttl 9000") << true << true;
     QTest::newRow("stress --duration 100ms --clients 1 --ttl 3600") << true << false;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
-#include "connections/savedconnections.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
@@ -44,7 +43,6 @@ private Q_SLOTS:
     void signalEndsTheWaitForTheNextHolder();
     void lookingKeepsTheIdleTime();
     void fullServerWithoutScriptsNamesAWayOut();
-    void savedProductionAddressWarns();
 
 private:
     static QStringList words(const QByteArray& line) { return QString::fromUtf8(line).split(QLatin1Char(' ')); }
@@ -470,23 +468,6 @@ void ReleaseInvariantsTest::fullServerWithoutScriptsNamesAWayOut()
         QCOMPARE(release("lock:a --any-token").status, 0);
     }
     QCOMPARE(ask("EXISTS lock:a"), "0");
-}
-
-void ReleaseInvariantsTest::savedProductionAddressWarns()
-{
-    m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
-    SavedConnection saved;
-    saved.id = newConnectionId();
-    saved.name = QStringLiteral("shop");
-    saved.specs = { m_cli->server().spec() };
-    saved.environment = Environment::Production;
-    QVERIFY(SavedConnectionsFile(m_cli->path(QStringLiteral("config/lockscope/connections.json")))
-                .update([&saved](SavedConnections& book) { book.put(saved); }));
-    ask("SET lock:a web-1:4711");
-    QVERIFY(!run("list").err.contains("production"));
-    const CliResult result = release("lock:a --any-token");
-    QVERIFY2(
-        result.status == 0 && result.err.contains("production") && result.err.contains("shop"), result.err.constData());
 }
 
 QTEST_GUILESS_MAIN(ReleaseInvariantsTest)

@@ -181,6 +181,10 @@ private Q_SLOTS:
     void everyReleaseWakesTheSameWaiters();
     void aGuessedWakeUpChangesNoKey_data() { everyReleaseWakesTheSameWaiters_data(); }
     void aGuessedWakeUpChangesNoKey();
+    void aGuessedPushIsTakenBack_data() { everyReleaseWakesTheSameWaiters_data(); }
+    void aGuessedPushIsTakenBack();
+    void aSharedChannelNeedsASignOfItsLibrary_data() { everyReleaseWakesTheSameWaiters_data(); }
+    void aSharedChannelNeedsASignOfItsLibrary();
     void aLateForeignHoldNeverEndsUnaudited_data();
     void aLateForeignHoldNeverEndsUnaudited();
     void aRedlockCopyWithoutATtlIsForeign();
@@ -396,7 +400,8 @@ void WriteFaultsTest::anErrorOfTheSavingRead_data()
         QTest::addRow("DUMP %s", error) << QByteArray("DUMP") << QByteArray(error) << true;
 }
 
-/// A passing error stops the release, which can then be repeated with its undo. A refusal costs only the undo.
+/// A passing error stops a force-release, which can then be repeated with its undo. A refusal costs only the undo, and
+/// so does any error of the value for `release`. PTTL is also a part of the inspection.
 void WriteFaultsTest::anErrorOfTheSavingRead()
 {
     QFETCH(const QByteArray, command);
@@ -413,11 +418,12 @@ void WriteFaultsTest::anErrorOfTheSavingRead()
                 token == redissonThread ? QByteArrayList { "HSET", "lock:a", token, "1" }
                                         : QByteArrayList { "SET", "lock:a", token });
             proxy.refuse(command, error);
-            QCOMPARE(removeForeign(way, "lock:a", token) > 0, isReleased);
-            QCOMPARE(servers.run(0, { "EXISTS", "lock:a" }).number, isReleased ? 0 : 1);
+            const bool proceeds = isReleased || (way == "release" && command != "PTTL");
+            QCOMPARE(removeForeign(way, "lock:a", token) > 0, proceeds);
+            QCOMPARE(servers.run(0, { "EXISTS", "lock:a" }).number, proceeds ? 0 : 1);
 
             proxy.allow(command);
-            if (!isReleased)
+            if (!proceeds)
                 QCOMPARE(
                     verdictOf(await(m_deployment->restore({ removeForeign(way, "lock:a", token), {} }))), "success");
         }
@@ -492,7 +498,7 @@ void WriteFaultsTest::everyReleaseWakesTheSameWaiters()
         VERIFY_RESULT(await(m_deployment->release({ "lock:a b", "4711" })));
 
     QCOMPARE(blocked.read().items.size(), 2);
-    for (const char* channel : { "lock-channel:lock:a b", "lock-channel", "lock-release" }) {
+    for (const char* channel : { "lock-channel:lock:a b", "lock-release" }) {
         const BlockingClient::Answer message = subscriber.read();
         QCOMPARE(message.items.value(2).text, channel);
         QCOMPARE(message.items.value(3).text, "lock:a b");
@@ -531,6 +537,66 @@ void WriteFaultsTest::aGuessedWakeUpChangesNoKey()
             QCOMPARE(servers.run(0, { "TTL", name }).number, -1);
         }
     }
+}
+
+void WriteFaultsTest::aGuessedPushIsTakenBack()
+{
+    QFETCH(const bool, isForced);
+    QFETCH(const bool, hasScripts);
+    GroupFixture servers(1);
+    if (!hasScripts)
+        servers.run(0, { "ACL", "SETUSER", "default", "-@scripting" });
+    open(servers.server(0).spec());
+    BlockingClient blocked(servers.server(0).socketPath());
+    blocked.queue({ "BLPOP", "jobs", "0" });
+    blocked.flush();
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:1"), patienceMs);
+
+    for (const bool mayRemove : { true, false }) {
+        servers.run(0, { "ACL", "SETUSER", "default", mayRemove ? "+lrem" : "-lrem" });
+        servers.run(0, { "SET", "lock:a", "web-1:11" });
+        servers.run(0, { "CONFIG", "RESETSTAT" });
+        if (isForced)
+            QVERIFY(removeForeign("force-release", "lock:a", "web-1:11") > 0);
+        else
+            VERIFY_RESULT(await(m_deployment->release({ "lock:a", "web-1:11" })));
+
+        const QByteArray stats = servers.run(0, { "INFO", "commandstats" }).text;
+        QCOMPARE(stats.contains("cmdstat_lpush:calls=2,"), mayRemove);
+        QVERIFY(!stats.contains("cmdstat_pexpire"));
+        QCOMPARE(servers.run(0, { "DBSIZE" }).number, 0);
+    }
+}
+
+void WriteFaultsTest::aSharedChannelNeedsASignOfItsLibrary()
+{
+    QFETCH(const bool, isForced);
+    QFETCH(const bool, hasScripts);
+    GroupFixture servers(1);
+    if (!hasScripts)
+        servers.run(0, { "ACL", "SETUSER", "default", "-@scripting" });
+    open(servers.server(0).spec());
+    BlockingClient subscriber(servers.server(0).socketPath());
+    subscriber.run({ "PSUBSCRIBE", "*-channel*" });
+    subscriber.run({ "PSUBSCRIBE", "*-release" });
+
+    const auto channelsOf = [&](const QByteArray& key, const QByteArray& token) {
+        servers.run(0, { "SET", key, token });
+        const bool isReleased = isForced ? removeForeign("force-release", key, token) > 0
+                                         : await(m_deployment->release({ key, token })).has_value();
+        servers.run(0, { "PUBLISH", "last-channel", "" });
+        QByteArrayList channels;
+        do
+            channels += subscriber.read().items.value(2).text;
+        while (channels.last() != "last-channel" && !channels.last().isEmpty());
+        channels.removeLast();
+        return isReleased ? channels.join(' ') : QByteArray("not released");
+    };
+    QCOMPARE(channelsOf("orders:42", "web-1:11"), "orders-channel:orders:42");
+    QCOMPARE(channelsOf("orders:42", QByteArray(36, 'a')), "orders-channel:orders:42");
+    QCOMPARE(
+        channelsOf("orders:42", "8743c9c0-0795-4907-87fd-6c719a6b4586"), "orders-channel:orders:42 orders-channel");
+    QCOMPARE(channelsOf("wildduck:42", "web-1:11"), "wildduck-channel:wildduck:42 wildduck-release");
 }
 
 void WriteFaultsTest::aLateForeignHoldNeverEndsUnaudited_data()

@@ -115,7 +115,15 @@ void UndoHonestyTest::aLaterHolderIsNamed()
     ask({ "DEL", "lock:a" });
 
     for (const bool isPlan : { true, false }) {
-        const Result<RestoreResult> result = await(m_deployment->restore({ entry, {}, false, isPlan }));
+        RestoreRequest request { entry, {}, false, isPlan };
+        if (source != "nobody") {
+            const Result<RestoreResult> refused = await(m_deployment->restore(request));
+            QVERIFY(refused && refused->outcome == RestoreOutcome::Refused && refused->error);
+            QVERIFY(refused->error->detail.contains(tokenFingerprint("web-2:22")));
+            request.despiteLaterHolder = true;
+        }
+
+        const Result<RestoreResult> result = await(m_deployment->restore(request));
         VERIFY_RESULT(result);
         QCOMPARE(result->outcome, isPlan ? RestoreOutcome::Possible : RestoreOutcome::Restored);
         QCOMPARE(result->hasLaterHolder, source != "nobody");
@@ -139,7 +147,8 @@ void UndoHonestyTest::aRecordedHolderIsNamed()
     cli.ask({ "DEL", "lock:a" });
 
     const CliResult restored = cli.run(u"restore 1 --batch --yes --json"_s.split(u' '));
-    QCOMPARE(restored.status, 0);
+    QCOMPARE(restored.status, 1);
+    QCOMPARE(cli.ask({ "KEYS", "lock:*" }), "lock:b");
     const QByteArrayList lines = restored.out.trimmed().split('\n');
     QCOMPARE(lines.size(), 2);
     for (const QByteArray& line : lines) {
@@ -254,7 +263,7 @@ void UndoHonestyTest::aLostReplyCreatesNoQuorum()
 
     open(specs);
     masters.run(1, { "SET", "lock:a", "web-2:22", "EX", "600" });
-    const auto restored = await(m_deployment->restore({ entry, {} }));
+    const auto restored = await(m_deployment->restore({ .auditId = entry, .reason = {}, .despiteLaterHolder = true }));
     VERIFY_RESULT(restored);
     QVERIFY(restored->hasLaterHolder);
     QCOMPARE(masters.run(0, { "GET", "lock:a" }).text, "web-1:11");

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/result.h"
+#include "cli/options/invocation.h"
+
+// A server that is saved as production stays so if a command reaches it by its address.
+
+namespace lockscope::cli {
+
+class Session;
+
+/// Looks for the addressed server among the saved connections, and follows Invocation::savedProductionUse. Call it
+/// again whenever the address changes. --environment overrides it, and so does the named connection's own environment.
+void applySavedProduction(Invocation& invocation);
+
+/// Whether a release or an extension must first be sent with `refusesForeignHold`.
+[[nodiscard]] bool guardsForeignHolds(const Invocation& invocation);
+/// After such a refusal: opens the session again, as production and with writes enabled. Errors: `refusal` without
+/// --arm, and those of Session::open().
+[[nodiscard]] Status reopenAsProduction(Session& session, const Error& refusal);
+
+/// Adds the saved connection to a NotArmed error, because the command line does not show why it is production.
+[[nodiscard]] Error withSavedProduction(Error error, const Invocation& invocation);
+
+} // namespace lockscope::cli
