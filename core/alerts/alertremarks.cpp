@@ -57,8 +57,7 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
                           "whether a holder is stuck or just busy. To trace the oldest lock, run: %2")
                 .arg(QString::number(longHeld),
                     SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target)),
-            AlertText::tr("Number of locks held for more than a minute: %1. Diagnose can tell whether their holders "
-                          "are stuck or just busy.")
+            AlertText::tr("Number of locks held for more than a minute: %1. Their holders may be stuck or just busy.")
                 .arg(longHeld));
     }
     return found;

@@ -148,10 +148,17 @@ QByteArray firstKeyOf(const Problem& problem)
 }
 
 /// The order of a problem's keys can change, so a diagnosis of any of them counts.
+bool wasProblemJustDiagnosed(const Problem& problem, const CommandTarget& target)
+{
+    return problem.locks.empty()
+        ? target.hasJustDiagnosed(firstKeyOf(problem))
+        : target.hasJustDiagnosed(problem.locks.front()->key, problem.locks.front()->firstSeen);
+}
+
 bool wasProblemDiagnosed(const Problem& problem, const CommandTarget& target)
 {
     return target.isLastDiagnosis() || target.hasDiagnosed(firstKeyOf(problem))
-        || problem.keys.contains(target.diagnosedKey);
+        || problem.keys.contains(target.diagnosedKey) || wasProblemJustDiagnosed(problem, target);
 }
 
 /// Empty if the command would lead back to the one that suggests it.
@@ -178,7 +185,7 @@ NextStep stepWithAction(StepAction action, const QString& text, const QString& c
 NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target)
 {
     constexpr auto conclusive = std::chrono::duration_cast<std::chrono::minutes>(2 * threshold::oldWithoutTtl);
-    if (target.diagnosedFor >= conclusive) {
+    if (target.diagnosedFor >= conclusive || wasProblemJustDiagnosed(problem, target)) {
         return { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. Check whether "
                               "the holder is still running."),
             {} };
@@ -204,7 +211,8 @@ bool wasJustProven(const Problem& problem)
 
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
 {
-    const bool wasTried = target.wantedTrace && wasProblemDiagnosed(problem, target);
+    const bool wasTried
+        = (target.wantedTrace && wasProblemDiagnosed(problem, target)) || wasProblemJustDiagnosed(problem, target);
     return !evidenceIn(*problem.locks.front()).isTraced() && !target.isTraceRefused && !wasTried;
 }
 

@@ -27,6 +27,18 @@ bool isMaskedKey(const QByteArray& key) { return !key.startsWith('-') && display
 
 } // namespace
 
+void CommandTarget::setRecentDiagnoses(QList<CompleteDiagnosis> diagnoses, SteadyTime now)
+{
+    diagnoses.removeIf([now](const CompleteDiagnosis& one) { return now - one.endedAt >= diagnosisAdvicePause; });
+    recentDiagnoses = std::move(diagnoses);
+}
+
+bool CommandTarget::hasJustDiagnosed(const QByteArray& key, SteadyTime firstSeen) const
+{
+    return std::ranges::any_of(recentDiagnoses,
+        [&](const CompleteDiagnosis& one) { return firstSeen <= one.endedAt && one.key.value_or(key) == key; });
+}
+
 bool CommandTarget::lacksPassword() const
 {
     return needsPassword && savedName.isEmpty() && passwordFiles.isEmpty() && passwordCommand.isEmpty()

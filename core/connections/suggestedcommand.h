@@ -13,6 +13,15 @@ namespace lockscope {
 
 struct ConnectionSpec;
 
+/// For this long after a complete diagnosis, nothing advises another for the same hold.
+inline constexpr Milliseconds diagnosisAdvicePause { 300'000 };
+
+/// A diagnosis of the window that ran to its end. A value.
+struct CompleteDiagnosis {
+    SteadyTime endedAt {};
+    std::optional<QByteArray> key {}; ///< empty: all locks
+};
+
 /// The deployment that a suggested command must reach, and the safeguards that it must keep. A value without secrets.
 struct CommandTarget {
     QString savedName; ///< `NAME` or `GROUP/NAME` of a saved connection; used instead of `uris`
@@ -40,7 +49,12 @@ struct CommandTarget {
     bool wantedTrace = false; ///< it ran without `--no-trace`
     bool isTraceRefused = false; ///< by the server, or because of the server's load
     bool isShown = false; ///< `show` makes the suggestion, instead of a diagnosis
+    QList<CompleteDiagnosis> recentDiagnoses {}; ///< set them with setRecentDiagnoses()
 
+    /// Keeps those that ended within diagnosisAdvicePause.
+    void setRecentDiagnoses(QList<CompleteDiagnosis> diagnoses, SteadyTime now);
+    /// Whether one of those has examined this key, during the hold that was first seen at `firstSeen`.
+    [[nodiscard]] bool hasJustDiagnosed(const QByteArray& key, SteadyTime firstSeen = SteadyTime::min()) const;
     [[nodiscard]] bool hasDiagnosed(const QByteArray& key) const { return !key.isEmpty() && key == diagnosedKey; }
     /// Whether this was the longer diagnosis that advice suggests last. No further observation may follow it.
     [[nodiscard]] bool isLastDiagnosis() const

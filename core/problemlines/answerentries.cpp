@@ -2,9 +2,12 @@
 #include "problemlines/answerentries.h"
 
 #include "assessment/advice/contentiontext.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/measuredtext.h"
+#include "base/text/bytetext.h"
+#include "connections/suggestedcommand.h"
 #include "families/familyregistry.h"
 #include "trends/activitytext.h"
 
@@ -26,7 +29,7 @@ AnswerRank answerRankOf(const OutlineRow& row)
 {
     if (row.isProblem())
         return urgencyOf(*row.problem) == Urgency::Blocking ? AnswerRank::Blocking : AnswerRank::Warning;
-    return row.problem && row.problem->hasEnded() ? AnswerRank::Past : AnswerRank::Lead;
+    return AnswerRank::Lead;
 }
 
 /// Whether the problem says no more than that one of the slow holds is long.
@@ -94,20 +97,38 @@ struct GroupNews {
     }
 };
 
+qint64 groupAnswerSinceMs(AnswerRank rank, const GroupNews& news)
+{
+    switch (rank) {
+    case AnswerRank::Quiet:
+        return news.row->group.quietSinceMs;
+    case AnswerRank::Waiting:
+        return news.trend->waiting.sustainedFromMs;
+    case AnswerRank::Slowdown:
+        return news.row->slowdown.value_or(Slowdown()).fromMs;
+    case AnswerRank::SlowHolds:
+        return news.trend->slow.fromMs;
+    case AnswerRank::Cause:
+        return news.traced->startedMs;
+    default:
+        return 0;
+    }
+}
+
 AnswerEntry groupAnswer(AnswerRank rank, const GroupNews& news, const QString& title, const QString& sentence)
 {
     const ActivityGroup& group = news.group;
     const bool hasPage = !group.place.second.isEmpty();
-    const char kind = rank == AnswerRank::Past ? 'c' : 'g'; // a past cause can stand beside a note about its group
     return { rank,
-        { .id = kind + QByteArray::number(group.place.first) + ' ' + group.place.second, .place = group.place },
+        { .id = 'g' + QByteArray::number(group.place.first) + ' ' + group.place.second, .place = group.place },
         { .title = title,
             .sentence = sentence,
             .target = hasPage ? AnswerNote::Target::Group : AnswerNote::Target::None,
             .firstKey = group.firstKey,
             .hasOtherKeys = group.hasOtherKeys,
             .isTrouble = rank >= AnswerRank::SlowHolds || (rank >= AnswerRank::Waiting && news.isWaitedFor()),
-            .offersDiagnose = rank == AnswerRank::SlowHolds } };
+            .offersDiagnose = rank == AnswerRank::SlowHolds,
+            .sinceMs = groupAnswerSinceMs(rank, news) } };
 }
 
 QString waitingSentence(const GroupNews& news)
@@ -164,8 +185,12 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
         const QString sentence = slow.isLowerBound
             ? AnswerWords::tr("%1 is held most of the time, mostly by a few holds of at least %2 instead of %3.")
             : AnswerWords::tr("%1 is held most of the time, mostly by a few holds of about %2 instead of %3.");
-        return groupAnswer(AnswerRank::SlowHolds, news, AnswerWords::tr("Slow holds"),
+        AnswerEntry entry = groupAnswer(AnswerRank::SlowHolds, news, AnswerWords::tr("Slow holds"),
             sentence.arg(news.name(), measuredLengthText(slow.slowMs), ActivityRowText::length(slow.usualMs)));
+        const qint64 diagnosedMs = reading.causes.allDiagnosedMs();
+        entry.note.offersDiagnose
+            = slow.fromMs > diagnosedMs || Milliseconds(reading.nowMs - diagnosedMs) >= diagnosisAdvicePause;
+        return entry;
     }
     if (news.hasSlowdown() && !news.hasSlowHolds())
         return groupAnswer(AnswerRank::Slowdown, news, AnswerWords::tr("Slower than usual"), slowdownSentence(news));
@@ -179,7 +204,7 @@ std::optional<AnswerEntry> watchedAnswer(const AnswerReading& reading, const Gro
     return {};
 }
 
-/// A group gets one entry about the present. Its cause is a further entry only if it is not that one.
+/// A group gets at most one entry.
 void addAnswersOfGroup(QList<AnswerEntry>& entries, const AnswerReading& reading, const GroupNews& news)
 {
     using enum TracedCause::State;
@@ -189,12 +214,11 @@ void addAnswersOfGroup(QList<AnswerEntry>& entries, const AnswerReading& reading
     }
 
     const std::optional<AnswerEntry> watched = watchedAnswer(reading, news);
-    const bool doesCauseLead = news.isTraced(Dated) && (!watched || watched->rank < AnswerRank::DatedCause);
-    if (watched && !doesCauseLead)
+    if (news.isTraced(Dated) && (!watched || watched->rank < AnswerRank::DatedCause)) {
+        entries += groupAnswer(
+            AnswerRank::DatedCause, news, AnswerWords::tr("Clients waited"), pastCauseSentence(reading, news));
+    } else if (watched) {
         entries += *watched;
-    if (news.isTraced(Dated) || news.isTraced(Over)) {
-        entries += groupAnswer(doesCauseLead ? AnswerRank::DatedCause : AnswerRank::Past, news,
-            AnswerWords::tr("Clients waited"), pastCauseSentence(reading, news));
     }
 }
 
@@ -281,6 +305,19 @@ QString currentTallySentence(ProblemTally tally)
                                  : tallySentence(tally);
 }
 
+/// Why the latest diagnosis of all locks is no longer an all-clear. Empty if it still is, or if there was none.
+QString outdatedDiagnosisText(const AnswerReading& reading)
+{
+    const qint64 endMs = reading.causes.allTracedMs();
+    if (const std::optional<TracedCauses::LongHold>& hold = reading.causes.longHold(); hold && endMs != 0) {
+        return AnswerWords::tr("At %1, %2 had been held far longer than usual. The diagnosis ended at %3.")
+            .arg(wallSecondText(hold->seenMs), displayText(hold->key, 120), wallSecondText(endMs));
+    }
+    if (endMs == 0 || Milliseconds(reading.nowMs - endMs) < threshold::mistakeLifetime)
+        return {};
+    return AnswerWords::tr("The diagnosis that ended at %1 is out of date.").arg(wallSecondText(endMs));
+}
+
 /// How far the assessment has come. Beside a worse entry, only a gap is worth saying.
 std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOutranked)
 {
@@ -308,12 +345,14 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), sentence });
     }
 
+    if (const QString outdated = outdatedDiagnosisText(reading); !outdated.isEmpty())
+        return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), outdated });
+
     const QString title
         = tally.all.past() > 0 ? AnswerWords::tr("No current problems") : AnswerWords::tr("No problems found");
     const qint64 tracedMs = reading.causes.allTracedMs();
-    QString sentence = tracedMs == 0
-        ? QString()
-        : AnswerWords::tr("All locks were last traced at %1.").arg(wallSecondText(tracedMs));
+    QString sentence
+        = tracedMs == 0 ? QString() : AnswerWords::tr("The diagnosis ended at %1.").arg(wallSecondText(tracedMs));
     if (reading.mayBeWrongDatabase)
         sentence = QString(sentence + u' ' + AnswerWords::tr("Only the default database was checked.")).trimmed();
     return statusEntry(
@@ -325,8 +364,10 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
 QList<AnswerEntry> answerEntries(const AnswerReading& reading)
 {
     QList<AnswerEntry> entries = reading.hints;
-    for (const OutlineRow& row : reading.outline.rows())
-        entries.append({ answerRankOf(row), row });
+    for (const OutlineRow& row : reading.outline.rows()) {
+        if (!row.problem || row.problem->isCurrent())
+            entries.append({ answerRankOf(row), row });
+    }
 
     if (reading.tally.state == ProblemTally::State::Unknown) {
         entries += statusEntry(AnswerRank::Unknown, { AnswerWords::tr("Unknown"), tallySentence(reading.tally) });
@@ -336,8 +377,10 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
         if (reading.tally.quietSinceMs != 0) {
             const ProblemTally quiet { .state = ProblemTally::State::Incomplete,
                 .quietSinceMs = reading.tally.quietSinceMs };
-            entries.append(
-                { AnswerRank::Standstill, { .id = "standstill" }, { AnswerWords::tr("Quiet"), tallySentence(quiet) } });
+            entries.append({ AnswerRank::Standstill, { .id = "standstill" },
+                { .title = AnswerWords::tr("Quiet"),
+                    .sentence = tallySentence(quiet),
+                    .sinceMs = quiet.quietSinceMs } });
         }
 
         // A hint says nothing about the locks.
@@ -353,6 +396,32 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
     }
 
     std::ranges::stable_sort(entries, std::ranges::greater(), &AnswerEntry::rank);
+    return entries;
+}
+
+QList<AnswerEntry> withHintsOpened(QList<AnswerEntry> entries)
+{
+    constexpr qsizetype mostRaisedHints = 2;
+    const auto isHint = [](const AnswerEntry& entry) {
+        return entry.rank > AnswerRank::LeftOut && entry.rank <= AnswerRank::WarningHint;
+    };
+    const qsizetype first = std::ranges::find_if(std::as_const(entries), isHint) - entries.cbegin();
+    const qsizetype count = std::min<qsizetype>(std::ranges::count_if(std::as_const(entries), isHint), mostRaisedHints);
+
+    for (qsizetype i = 0; i < count && first + count > mostOpenedAnswers; ++i)
+        entries.move(first + i, mostOpenedAnswers - count + i);
+    return entries;
+}
+
+QList<AnswerEntry> withTimelineLink(QList<AnswerEntry> entries)
+{
+    if (entries.size() <= mostOpenedAnswers)
+        return entries;
+
+    entries.resize(mostOpenedAnswers);
+    entries.append({ AnswerRank::LeftOut, { .id = "timeline" },
+        { AnswerWords::tr("More"), AnswerWords::tr("The Incidents page lists all current findings, and the past ones."),
+            AnswerNote::Target::Timeline } });
     return entries;
 }
 

@@ -13,7 +13,6 @@ namespace lockscope {
 /// How much an entry matters, in ascending order.
 enum class AnswerRank : quint8 {
     LeftOut, ///< what the user has not asked for
-    Past, ///< a problem or a cause that is over
     Hint,
     Status, ///< how far the assessment has come
     WarningHint,
@@ -33,7 +32,7 @@ enum class AnswerRank : quint8 {
 
 /// What an entry says if it is neither a problem nor a lead. Texts are translated plain text.
 struct AnswerNote {
-    enum class Target : quint8 { None, Group, Server, Hint };
+    enum class Target : quint8 { None, Group, Server, Hint, Timeline };
 
     QString title {};
     QString sentence {};
@@ -43,6 +42,7 @@ struct AnswerNote {
     bool isAllClear = false; ///< the assessment is complete, and has found nothing
     bool isTrouble = false; ///< clients are held up now, although that is no problem
     bool offersDiagnose = false;
+    qint64 sinceMs = 0; ///< wall clock; 0 for a note that the timeline does not list
 };
 
 struct AnswerEntry {
@@ -67,9 +67,17 @@ struct AnswerReading {
     bool mayBeWrongDatabase = false; ///< other databases have keys, and the user has not chosen the watched one
     bool isTracing = false;
     bool hidesNames = false; ///< of clients and servers
+    qint64 nowMs = 0; ///< wall clock
 };
 
-/// The worst entry comes first, and there is always one.
+/// The worst entry comes first, and there is always one. Problems and causes that are over have none.
 [[nodiscard]] QList<AnswerEntry> answerEntries(const AnswerReading& reading);
+
+/// The line shows at most this many entries, including its own.
+inline constexpr qsizetype mostOpenedAnswers = 5;
+/// Moves up to two gaps and hints into the opened entries, because the timeline does not list them.
+[[nodiscard]] QList<AnswerEntry> withHintsOpened(QList<AnswerEntry> entries);
+/// Replaces the entries beyond mostOpenedAnswers with a link to the timeline.
+[[nodiscard]] QList<AnswerEntry> withTimelineLink(QList<AnswerEntry> entries);
 
 } // namespace lockscope

@@ -102,7 +102,23 @@ QString stoppedHolderSentence(const Problem& problem, const CardContext& context
     return hasWaiters ? ProblemCellText::tr("%1 Other clients want these locks.").arg(sentence) : sentence;
 }
 
-QString problemRowSentence(const Problem& problem, const CardContext& context)
+QString problemRowExplanation(const ProblemCells& cells, const LockCard& card)
+{
+    QStringList lines { cells.verdict, card.title(), cells.row.who,
+        joinedProblemCells({ cells.row.howLong, cells.row.howLongNote }, u" \u00b7 "), card.reason };
+    if (const CardValue& holder = card.fact(CardFact::Holder); !holder.text.isEmpty())
+        lines += ProblemCellText::tr("%1: %2").arg(cardFactLabel(CardFact::Holder), holder.line());
+    for (const CardEvidence& evidence : card.evidence) {
+        if (evidence.isDecisive)
+            lines += evidence.text;
+    }
+    lines += card.next.text;
+    return joinedProblemCells(lines, u"\n");
+}
+
+} // namespace
+
+QString problemSentence(const Problem& problem, const CardContext& context)
 {
     constexpr int longestKey = 120;
     if (QString sentence = stoppedHolderSentence(problem, context); !sentence.isEmpty())
@@ -126,27 +142,11 @@ QString problemRowSentence(const Problem& problem, const CardContext& context)
     return sentence.arg(subject, datedProblemPhrase(problem, report));
 }
 
-QString leadRowSentence(const GroupSummary& lead, const ProblemReport& report)
+QString leadSentence(const GroupSummary& lead, const ProblemReport& report)
 {
     const LeadText text = leadText(lead, report);
     return ProblemCellText::tr("%1 – %2", "a lock and sentences about it").arg(text.subject, text.facts);
 }
-
-QString problemRowExplanation(const ProblemCells& cells, const LockCard& card)
-{
-    QStringList lines { cells.verdict, card.title(), cells.row.who,
-        joinedProblemCells({ cells.row.howLong, cells.row.howLongNote }, u" \u00b7 "), card.reason };
-    if (const CardValue& holder = card.fact(CardFact::Holder); !holder.text.isEmpty())
-        lines += ProblemCellText::tr("%1: %2").arg(cardFactLabel(CardFact::Holder), holder.line());
-    for (const CardEvidence& evidence : card.evidence) {
-        if (evidence.isDecisive)
-            lines += evidence.text;
-    }
-    lines += card.next.text;
-    return joinedProblemCells(lines, u"\n");
-}
-
-} // namespace
 
 ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const CardContext& context, bool canTrace)
 {
@@ -164,8 +164,7 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
         cells.row.who = card.verdict;
     }
 
-    cells.sentence
-        = row.problem ? problemRowSentence(*row.problem, context) : leadRowSentence(*row.lead, *context.report);
+    cells.sentence = row.problem ? problemSentence(*row.problem, context) : leadSentence(*row.lead, *context.report);
     setProblemButton(cells, row, card, canTrace);
     cells.explanation = problemRowExplanation(cells, card);
     return cells;

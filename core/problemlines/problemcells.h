@@ -27,6 +27,9 @@ struct ProblemCells {
 /// could start now. Takes some microseconds for each lock of a problem.
 [[nodiscard]] ProblemCells problemCells(
     const OutlineRow& row, const GroupTrend* group, const CardContext& context, bool canTrace);
+/// ProblemCells::sentence without the cost of a card. `context.report` may be null.
+[[nodiscard]] QString problemSentence(const Problem& problem, const CardContext& context);
+[[nodiscard]] QString leadSentence(const GroupSummary& lead, const ProblemReport& report);
 /// For a row that is still on screen although the report no longer has it. `goneAtMs`: wall clock.
 [[nodiscard]] ProblemCells outdatedProblemCells(const ProblemCells& last, qint64 goneAtMs);
 

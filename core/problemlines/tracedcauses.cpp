@@ -3,9 +3,12 @@
 
 #include "assessment/advice/contentioncause.h"
 #include "assessment/advice/slowholds.h"
+#include "assessment/assessment.h"
 #include "assessment/thresholds.h"
+#include "locks/lockdoubts.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -134,6 +137,20 @@ std::optional<TracedCause> easedCauseOf(const TracedCause& earlier, const Conten
     return kept;
 }
 
+/// Empty if no lock is held far longer than the earlier holds of its group.
+QByteArray keyHeldFarLonger(const LockTrends& trends)
+{
+    for (const GroupTrend& group : trends.groups()) {
+        for (const SharedLock& lock : group.holds.oldest) {
+            const LockDoubts* doubts = lock->extras->doubts.get();
+            if (doubts && doubts->holdLength() == HoldLength::LongerThanPeers
+                && unusualSign(*lock, Sign::LongHold, lock->verifiedAt))
+                return lock->key;
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 void TracedCauses::take(const TraceReport& trace, const std::optional<QByteArray>& key, const ProblemReport& report)
@@ -143,7 +160,11 @@ void TracedCauses::take(const TraceReport& trace, const std::optional<QByteArray
         return;
 
     const qint64 endMs = trace.startedMs + trace.durationMs;
-    m_allTracedMs = key ? m_allTracedMs : endMs;
+    if (!key && std::exchange(m_allTracedMs, endMs) != endMs)
+        m_longHold.reset();
+    if (!key && trace.isFinal && trace.stop == TraceStop::None)
+        m_allDiagnosedMs = endMs;
+
     const QList<TracedCause> before = m_causes;
     m_causes.removeIf([&](const TracedCause& earlier) {
         return !key || earlier.group.topKey.key == *key || earlier.startedMs == trace.startedMs;
@@ -182,6 +203,10 @@ void TracedCauses::follow(const LockTrends& trends)
 {
     const qint64 oldestMs = trends.log(ActivityPeriod::TwoMinutes).endMs() - threshold::mistakeLifetime.count();
     m_causes.removeIf([oldestMs](const TracedCause& traced) { return traced.confirmedMs < oldestMs; });
+
+    if (const QByteArray key = m_allTracedMs == 0 || m_longHold ? QByteArray() : keyHeldFarLonger(trends);
+        !key.isEmpty())
+        m_longHold = LongHold { key, trends.log(ActivityPeriod::TwoMinutes).endMs() };
 
     for (TracedCause& traced : m_causes) {
         followRunningCause(traced, trends);

@@ -5,6 +5,7 @@
 #include "trends/locktrends.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace lockscope {
 
@@ -36,6 +37,11 @@ struct TracedCause {
 /// has. No I/O and no clock; one thread.
 class TracedCauses {
 public:
+    struct LongHold {
+        QByteArray key {};
+        qint64 seenMs = 0; ///< wall clock
+    };
+
     /// Every report of a trace, live or final. It replaces what is known about its locks. `key` is empty for a trace of
     /// all locks. A group with a problem in `report` gets no cause.
     void take(const TraceReport& trace, const std::optional<QByteArray>& key, const ProblemReport& report);
@@ -45,10 +51,16 @@ public:
     [[nodiscard]] const QList<TracedCause>& all() const { return m_causes; } ///< at most one for each group
     /// When the latest trace of all locks ended, by the wall clock; 0 if there was none.
     [[nodiscard]] qint64 allTracedMs() const { return m_allTracedMs; }
+    /// The same for the latest of them that ran to its end.
+    [[nodiscard]] qint64 allDiagnosedMs() const { return m_allDiagnosedMs; }
+    /// The first hold since the latest trace of all locks that was far longer than usual, even if it has ended.
+    [[nodiscard]] const std::optional<LongHold>& longHold() const { return m_longHold; }
 
 private:
     QList<TracedCause> m_causes;
     qint64 m_allTracedMs = 0;
+    qint64 m_allDiagnosedMs = 0;
+    std::optional<LongHold> m_longHold;
 };
 
 } // namespace lockscope

@@ -402,6 +402,8 @@ void addOmissions(Incident& incident, const WatchStatus& status)
     incident.nonLocks = isOfOneKey ? 0 : status.nonLocks;
 }
 
+QString incidentFirstLine(const Incident& incident) { return incidentHeadline(incident, true); }
+
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
     const ProblemReport& diagnosis = incident.diagnosis;

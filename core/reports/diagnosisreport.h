@@ -39,6 +39,8 @@ void addOmissions(Incident& incident, const WatchStatus& status);
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.
 [[nodiscard]] QString incidentToText(
     const Incident& incident, bool isFull, int cells = 0, TextReader reader = TextReader::Script);
+/// The first line of incidentToText(), as a script gets it.
+[[nodiscard]] QString incidentFirstLine(const Incident& incident);
 /// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and

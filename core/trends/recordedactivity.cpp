@@ -287,8 +287,7 @@ RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period
     return withRecordedSlowdowns(std::move(log), readSince(lookBackMs));
 }
 
-QStringList recordedSlowdownSentences(
-    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted)
+QList<ActivityRow> recordedSlowdowns(const QString& file, qint64 sinceMs, qint64 endMs)
 {
     // Even the busiest recording must show the usual holds before a slowdown at the start of the period.
     constexpr qint64 shortestLookBackMs = 60'000;
@@ -300,8 +299,13 @@ QStringList recordedSlowdownSentences(
         return {};
     if (const qint64 earlierMs = endMs - slowdownLookBackMs(history, fromMs); earlierMs < fromMs)
         history = recordedHistoryBetween(recording, earlierMs, endMs);
+    return recordedSlowdownRows(history, endMs);
+}
 
-    QList<ActivityRow> rows = recordedSlowdownRows(history, endMs);
+QStringList recordedSlowdownSentences(
+    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted)
+{
+    QList<ActivityRow> rows = recordedSlowdowns(file, sinceMs, endMs);
     rows.removeIf(
         [&](const ActivityRow& row) { return row.slowdown->untilMs < sinceMs || !isWanted(row.group.place); });
     std::stable_sort(rows.begin(), rows.end(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "trends/activitytable.h"
 #include "trends/slowspell.h"
 
 #include <functional>
@@ -23,6 +24,9 @@ struct RecordedActivity {
 /// Both steps for a file. The time of a recording that cannot be read is unobserved. Blocks; for a worker.
 [[nodiscard]] RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs);
 
+/// One row for each slowdown of a mutex from `sinceMs` to `endMs`, and before that as far as the traffic allows.
+/// Empty if the recording cannot be read. Blocks.
+[[nodiscard]] QList<ActivityRow> recordedSlowdowns(const QString& file, qint64 sinceMs, qint64 endMs);
 /// One sentence for each slowdown of a mutex that lasted until `sinceMs` or later, the latest first. `isWanted` selects
 /// the groups. Empty if the recording cannot be read. Blocks.
 [[nodiscard]] QStringList recordedSlowdownSentences(

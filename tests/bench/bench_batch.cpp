@@ -18,6 +18,7 @@
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"
+#include "ui/timelinerows.h"
 
 #include <QApplication>
 #include <QTableView>
@@ -143,7 +144,12 @@ Cost costOfBatchIncident(LiveWindow& live, int count, qint64 startedMs)
     live.action(ActionId::ShowIncidents)->trigger();
     live.part<IncidentsPage>()->setRecording(recording, true);
     auto* list = live.part<QTreeWidget>("incidents");
-    const auto rowOf = [list](const QString& locks) { return list->findItems(locks, Qt::MatchContains, 1).value(0); };
+    const auto rowOf = [list](const QString& locks) {
+        const auto isIt = [&](const IncidentItem& item) {
+            return item.entry().finding && item.text(IncidentSentence).contains(locks);
+        };
+        return timelineRowsWhere(list, isIt).value(0);
+    };
     if (!runUntil([&] { return rowOf(u"lock:other"_s) && rowOf(u"lock:render"_s); }))
         return {};
     list->setCurrentItem(rowOf(u"lock:other"_s));
@@ -193,6 +199,7 @@ Cost costOfIncidents(LiveWindow& live)
     QList<RecordedIncident> incidents(manyRows);
     for (int i = 0; i < manyRows; ++i) {
         incidents[i].keys = { "lock:job:" + QByteArray::number(i) };
+        incidents[i].database = i; // so that none repeats another
         incidents[i].startedMs = QDateTime::currentMSecsSinceEpoch() - 60'000LL * (manyRows - i);
         incidents[i].lastSeenMs = incidents[i].endedMs = incidents[i].startedMs + 30'000;
     }
@@ -204,7 +211,7 @@ Cost costOfIncidents(LiveWindow& live)
     return costOf([&] {
         live.part<IncidentsPage>()->setRecording(recording, true);
         const auto* list = live.part<QTreeWidget>("incidents");
-        return runUntil([list] { return list->topLevelItemCount() == manyRows; }) && stayAWhile();
+        return runUntil([list] { return list->topLevelItemCount() >= manyRows; }) && stayAWhile();
     });
 }
 

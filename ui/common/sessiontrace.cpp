@@ -18,10 +18,12 @@ SessionTrace::SessionTrace(Session* session)
     connect(session, &Session::deploymentChanged, this, [this] {
         m_flow->setDeployment(m_session.deployment());
         m_counter = {};
+        m_completeDiagnoses.clear();
         m_problems->followDeployment();
     });
     connect(session, &Session::statusChanged, this, &SessionTrace::countProblems);
     connect(m_problems, &ProblemWatch::changed, this, &SessionTrace::countProblems);
+    connect(m_flow, &TraceFlow::reportChanged, this, &SessionTrace::noteCompleteDiagnosis);
     connect(&m_firstCheck, &QTimer::timeout, this, &SessionTrace::countProblems);
     connect(session, &Session::statusChanged, this, &SessionTrace::followRefusal);
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
@@ -42,6 +44,19 @@ void SessionTrace::countProblems()
         m_firstCheck.start(std::chrono::seconds(1));
     if (std::exchange(m_tally, tally) != tally)
         Q_EMIT tallyChanged();
+}
+
+void SessionTrace::noteCompleteDiagnosis()
+{
+    // After its trace, a report comes again with new host names.
+    const std::optional<TraceReport>& report = m_flow->report();
+    if (!report || !report->isFinal || report->stop != TraceStop::None || m_flow->step() != TraceFlow::Step::Running)
+        return;
+
+    const SteadyTime now = steadyNow();
+    m_completeDiagnoses.removeIf(
+        [now](const CompleteDiagnosis& one) { return now - one.endedAt >= diagnosisAdvicePause; });
+    m_completeDiagnoses += CompleteDiagnosis { now, m_flow->reportKey() };
 }
 
 void SessionTrace::noteCauses(const QList<TracedCause>& causes)

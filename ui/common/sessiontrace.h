@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "connections/suggestedcommand.h"
 #include "deployment/problemwatch.h"
 #include "problemlines/tracedcauses.h"
 #include "problems/problemtally.h"
@@ -26,6 +27,8 @@ public:
     /// The latest cause that the answer line had for each group, also after the line has dropped it.
     [[nodiscard]] const std::vector<TracedCause>& causes() const { return m_causes; }
     void noteCauses(const QList<TracedCause>& causes);
+    /// The latest traces that ran to their end.
+    [[nodiscard]] const QList<CompleteDiagnosis>& completeDiagnoses() const { return m_completeDiagnoses; }
     /// Why no trace can start now, translated; empty if one can.
     [[nodiscard]] QString refusal() const;
     /// Asks for consent to trace this lock, or all locks if it is null. Does nothing if there is a refusal.
@@ -46,6 +49,7 @@ Q_SIGNALS:
 private:
     void followRefusal();
     void countProblems();
+    void noteCompleteDiagnosis();
     [[nodiscard]] QList<qint32> watchedDatabases() const;
 
     const Session& m_session;
@@ -57,6 +61,7 @@ private:
     ProblemCounter m_counter;
     ProblemTally m_tally;
     std::vector<TracedCause> m_causes;
+    QList<CompleteDiagnosis> m_completeDiagnoses;
     qint64 m_quietSinceMs = 0;
     QTimer m_firstCheck; // runs until the first check is complete
 };

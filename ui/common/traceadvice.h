@@ -18,6 +18,7 @@ namespace lockscope {
 [[nodiscard]] inline CommandTarget adviceTarget(const SessionTrace& trace, CommandTarget target = {})
 {
     target.isTraceRefused = isTraceRefused(trace);
+    target.setRecentDiagnoses(trace.completeDiagnoses(), steadyNow());
     return target;
 }
 

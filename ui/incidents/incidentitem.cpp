@@ -1,103 +1,130 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/incidentitem.h"
 
-#include "common/figure.h"
 #include "common/locktext.h"
-#include "common/selectedperiod.h"
-#include "common/style/stylemetrics.h"
+#include "common/presentation.h"
+#include "common/style/theme.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
-#include "deployment/problemwatch.h"
 
+#include <QCoreApplication>
+#include <QDateTime>
 #include <QPainter>
+#include <QPixmapCache>
 
 namespace lockscope {
 
 namespace {
 
-constexpr QMargins incidentBadgeMargins { tightMargin, tightMargin, tightMargin, tightMargin };
-constexpr int incidentBadgePadding = 7;
+/// A row without a mark gets a transparent one, so that all times are aligned.
+QPixmap newEntryMark(const QColor& color, qreal pixelRatio)
+{
+    constexpr int size = 10;
+    const QString name = QStringLiteral("new entry %1 %2").arg(color.rgba()).arg(pixelRatio);
+    QPixmap mark;
+    if (QPixmapCache::find(name, &mark))
+        return mark;
+
+    mark = QPixmap(QSize(size, size) * pixelRatio);
+    mark.setDevicePixelRatio(pixelRatio);
+    mark.fill(Qt::transparent);
+    QPainter painter(&mark);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawEllipse(1, 1, size - 2, size - 2);
+    painter.end();
+    QPixmapCache::insert(name, mark);
+    return mark;
+}
 
 } // namespace
 
-IncidentItem::IncidentItem(QTreeWidget* list, const ProblemWatch& problems)
+CardContext shownTimelineContext(const ProblemReport& report)
+{
+    return { .now = steadyNow(),
+        .disclosure = Presentation::isOn() ? Disclosure::Nothing : Disclosure::Fingerprints,
+        .report = &report,
+        .isForWindow = true };
+}
+
+IncidentItem::IncidentItem(QTreeWidget* list, const ProblemReport& report)
     : QTreeWidgetItem(list)
-    , m_problems(problems)
+    , m_report(report)
 {
 }
 
-void IncidentItem::setEntry(const ProblemListEntry& entry)
+void IncidentItem::setEntry(const TimelineEntry& entry)
 {
     m_entry = entry;
+    m_heading.clear();
     m_row.reset();
+    if (const Qt::ItemFlags wanted = Qt::ItemIsEnabled | Qt::ItemIsSelectable; flags() != wanted)
+        setFlags(wanted);
 }
 
-const IncidentRow& IncidentItem::row() const
+void IncidentItem::setHeading(const QString& heading)
+{
+    m_entry = TimelineEntry();
+    m_heading = heading;
+    m_row.reset();
+    if (flags() != Qt::NoItemFlags)
+        setFlags(Qt::NoItemFlags);
+}
+
+const TimelineRow& IncidentItem::row() const
 {
     if (!m_row)
-        m_row = incidentRow(m_entry, m_problems.diagnosis(), QDateTime::currentMSecsSinceEpoch());
+        m_row = timelineRow(m_entry, shownTimelineContext(m_report), QDateTime::currentMSecsSinceEpoch());
     return *m_row;
 }
 
 QVariant IncidentItem::data(int column, int role) const
 {
+    const bool hasMark = column == IncidentTime && m_entry.isNew;
     if (role == Qt::DisplayRole)
-        return cellText(IncidentColumn(column));
-    if (role == toneRole)
-        return int(row().tone);
-    if (role == Qt::ToolTipRole && column == IncidentLocks)
-        return plainTip(row().locks);
-    if (role == Qt::ForegroundRole && !row().isOngoing)
-        return QBrush(currentColors().muted);
-    if (role == Qt::FontRole && column == IncidentLocks && row().isOngoing) {
+        return cellText(column);
+    if (role == Qt::ForegroundRole)
+        return QBrush(cellColor(column));
+    if (role == Qt::FontRole && isHeading())
         return boldFont(treeWidget()->font());
-    }
+    if (role == Qt::TextAlignmentRole && column == IncidentDuration)
+        return (Qt::AlignRight | Qt::AlignVCenter).toInt();
+    if (role == Qt::DecorationRole && column == IncidentTime)
+        return newEntryMark(
+            hasMark ? currentColors().info : QColor(Qt::transparent), treeWidget()->devicePixelRatioF());
+    if ((role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) && hasMark)
+        return QCoreApplication::translate("lockscope::IncidentsPage", "New since your last visit");
+    if (role == Qt::ToolTipRole && column == IncidentSentence && !isHeading())
+        return plainTip(row().sentence);
     return QTreeWidgetItem::data(column, role);
 }
 
-QString IncidentItem::cellText(IncidentColumn column) const
+QString IncidentItem::cellText(int column) const
 {
+    if (isHeading() || m_entry.atMs == 0)
+        return column == IncidentTime ? m_heading : QString();
+
     switch (column) {
-    case IncidentVerdict:
-        return row().verdict;
-    case IncidentLocks:
-        return row().locks;
-    case IncidentStart:
-        return m_entry.startedMs == 0 ? unknownFigure() : wallSecondText(m_entry.startedMs);
-    case IncidentDuration:
-        return row().duration.isEmpty() ? unknownFigure() : row().duration;
-    case IncidentState:
-        break;
+    case IncidentTime:
+        return timelineTimeText(m_entry);
+    case IncidentTitle:
+        return row().event;
+    case IncidentSentence:
+        return row().sentence;
+    default:
+        return row().duration;
     }
-    return row().state.isEmpty() ? unknownFigure() : row().state;
 }
 
-void IncidentVerdictDelegate::paint(
-    QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
+QColor IncidentItem::cellColor(int column) const
 {
-    option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &option, painter, option.widget);
-
     const ThemeColors& colors = currentColors();
-    const Tone tone = toneOfCard(CardTone(index.data(IncidentItem::toneRole).toInt()));
-    QRect badge = option.rect;
-    badge.setWidth(std::min(badge.width(), sizeHint(option, index).width()));
-    badge -= incidentBadgeMargins;
+    if (isHeading() || m_entry.isConnected() || column == IncidentTime || column == IncidentDuration)
+        return colors.muted;
 
-    painter->save();
-    painter->setRenderHint(QPainter::Antialiasing);
-    painter->setPen(Qt::NoPen);
-    painter->setBrush(tone == Tone::Neutral ? colors.window : colors.ground(tone));
-    painter->drawRoundedRect(badge, 5, 5);
-    painter->setPen(tone == Tone::Neutral ? colors.muted : colors.tone(tone));
-    painter->drawText(badge, Qt::AlignCenter, index.data().toString());
-    painter->restore();
-}
-
-QSize IncidentVerdictDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
-{
-    const QSize badge(option.fontMetrics.horizontalAdvance(index.data().toString()) + 2 * incidentBadgePadding,
-        option.fontMetrics.height() + 4);
-    return badge.grownBy(incidentBadgeMargins);
+    const bool isTrouble = column == IncidentTitle && row().tone >= CardTone::Warning;
+    return isTrouble ? colors.tone(toneOfCard(row().tone)) : colors.text;
 }
 
 } // namespace lockscope

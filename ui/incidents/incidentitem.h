@@ -1,46 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "reports/diagnosis/incidentcard.h"
+#include "reports/timeline/timelinetext.h"
 
-#include <QStyledItemDelegate>
 #include <QTreeWidgetItem>
+
+#include <optional>
 
 namespace lockscope {
 
-class ProblemWatch;
+enum IncidentColumn : quint8 { IncidentTime, IncidentTitle, IncidentSentence, IncidentDuration };
 
-enum IncidentColumn : quint8 { IncidentVerdict, IncidentLocks, IncidentStart, IncidentDuration, IncidentState };
+/// For the texts of the timeline on screen. It refers to `report`. GUI thread.
+[[nodiscard]] CardContext shownTimelineContext(const ProblemReport& report);
 
-/// A row of the Incidents page. It computes its texts only when they are shown, so long lists refresh quickly. GUI
-/// thread.
+/// A row of the Incidents page: an entry, or the heading of a section. It computes its texts only when they are shown,
+/// so long lists refresh quickly. GUI thread.
 class IncidentItem final : public QTreeWidgetItem {
 public:
-    static constexpr int toneRole = Qt::UserRole; ///< a CardTone
+    /// Appends itself to `list`. `report` outlives it.
+    IncidentItem(QTreeWidget* list, const ProblemReport& report);
 
-    /// Appends itself to `list`. `problems` outlives it.
-    IncidentItem(QTreeWidget* list, const ProblemWatch& problems);
-
-    /// The caller repaints the list.
-    void setEntry(const ProblemListEntry& entry);
+    /// After either, the caller repaints the list.
+    void setEntry(const TimelineEntry& entry);
+    void setHeading(const QString& heading);
+    [[nodiscard]] const TimelineEntry& entry() const { return m_entry; } ///< empty for a heading
+    [[nodiscard]] bool isHeading() const { return !m_heading.isEmpty(); }
     [[nodiscard]] QVariant data(int column, int role) const override;
 
 private:
-    [[nodiscard]] const IncidentRow& row() const;
-    [[nodiscard]] QString cellText(IncidentColumn column) const;
+    [[nodiscard]] const TimelineRow& row() const;
+    [[nodiscard]] QString cellText(int column) const;
+    [[nodiscard]] QColor cellColor(int column) const;
 
-    const ProblemWatch& m_problems;
-    ProblemListEntry m_entry;
-    mutable std::optional<IncidentRow> m_row;
-};
-
-/// Draws the verdict of an IncidentItem as a badge.
-class IncidentVerdictDelegate final : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+    const ProblemReport& m_report;
+    TimelineEntry m_entry;
+    QString m_heading;
+    mutable std::optional<TimelineRow> m_row;
 };
 
 } // namespace lockscope

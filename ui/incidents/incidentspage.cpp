@@ -3,10 +3,7 @@
 
 #include "alerts/alertbar.h"
 #include "alerts/alertcontrol.h"
-#include "alerts/presentablenotice.h"
 #include "assessment/results/sameproblem.h"
-#include "base/async/singleshot.h"
-#include "base/async/workerpool.h"
 #include "card/cardview.h"
 #include "card/livecard.h"
 #include "card/stepbox.h"
@@ -24,55 +21,28 @@
 #include "deployment/alertwatch.h"
 #include "families/separatelocks.h"
 #include "incidents/incidentitem.h"
+#include "incidents/timelineexport.h"
+#include "incidents/timelinekeeper.h"
+#include "incidents/timelinereader.h"
 #include "incidents/timelineview.h"
-#include "memory/incidenthistory.h"
-#include "memory/othernames.h"
-#include "problems/incidentproblems.h"
 #include "problems/problemsubject.h"
 
+#include <QDateTime>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeWidget>
 
+#include <algorithm>
+#include <utility>
+
 namespace lockscope {
 
 namespace {
 
-constexpr Milliseconds incidentReloadPause { 2000 };
 constexpr int narrowestSideBySideIncidents = 900;
 constexpr int measuredIncidentRows = 50;
-constexpr int restAfterIncidentRead = 20; // times as long as the read took
-
-struct IncidentRead {
-    QString recording;
-    HistoryQuery query;
-    QString auditFile;
-    QList<ConnectionSpec> specs;
-    QList<ServerIdentity> servers;
-    Result<QList<RecordedIncident>> incidents {};
-};
-
-void readIncidentList(IncidentRead& job)
-{
-    if (!job.recording.isEmpty())
-        job.incidents = recordedIncidents(job.recording, job.query, job.auditFile);
-    if (job.incidents && !job.specs.isEmpty()) {
-        job.incidents = withDiagnosedIncidents(
-            std::move(*job.incidents), job.specs, job.query, job.auditFile, storedLineage(job.specs, job.servers));
-    }
-}
-
-/// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
-std::tuple<bool, bool, Urgency> weightOfEntry(const ProblemListEntry& entry)
-{
-    const Urgency urgency = entry.problem ? urgencyOf(*entry.problem)
-        : entry.incident                  ? urgencyOf(*entry.incident)
-                                          : Urgency::WorthChecking;
-    return { entry.endedMs == 0 && urgency == Urgency::Blocking, entry.incident && !entry.incident->actions.isEmpty(),
-        urgency };
-}
 
 LockSubject subjectOfAlert(const Notice& alert)
 {
@@ -144,19 +114,54 @@ bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
     return !one.alerts.isEmpty() && one.alerts.first().id == other.alerts.value(0).id;
 }
 
+bool isSameTimelineEntry(const TimelineEntry& one, const TimelineEntry& other)
+{
+    if (one.finding && other.finding && !one.lead && !other.lead && !one.server && !other.server)
+        return isSameEntry(*one.finding, *other.finding);
+
+    // A lead is dated by its latest event, and the start of a slowdown can shift.
+    const bool isDatedAnew = (one.lead && one.lead->isEvent) || (one.isCurrent() && other.isCurrent());
+    return !one.id.isEmpty() && one.id == other.id && (one.atMs == other.atMs || isDatedAnew);
+}
+
+/// Only the entry of a finding has holds, and so only that can release one.
+LockSubject subjectOfTimelineEntry(const TimelineEntry& entry)
+{
+    if (entry.finding)
+        return subjectOfEntry(*entry.finding);
+
+    LockSubject subject { .locks = {}, .mostReleased = 0, .atMs = entry.endedMs };
+    const auto addGroup = [&subject](const LockPlace& place, const QByteArray& firstKey, bool hasOtherKeys) {
+        if (!firstKey.isEmpty())
+            subject.locks.append({ firstKey, place.first });
+        subject.pattern = hasOtherKeys ? place.second : QByteArray();
+    };
+    if (entry.lead) {
+        for (const QByteArray& key : entry.lead->group.keys)
+            subject.locks.append({ key, entry.lead->group.database });
+    } else if (entry.slowdown) {
+        addGroup(entry.slowdown->group.place, entry.slowdown->group.firstKey, entry.slowdown->group.hasOtherKeys);
+    } else if (entry.note) {
+        addGroup(entry.note->row.place, entry.note->note.firstKey, entry.note->note.hasOtherKeys);
+    } else if (entry.action && !entry.action->key.isEmpty()) {
+        subject.locks.append({ entry.action->key, entry.action->database });
+    }
+    return subject;
+}
+
 } // namespace
 
-IncidentsPage::IncidentsPage(
-    QString auditFile, const Session& session, Settings& settings, AlertControl& alerts, QWidget* parent)
+IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings& settings, AlertControl& alerts,
+    TimelineKeeper& timeline, QWidget* parent)
     : QWidget(parent)
-    , m_auditFile(std::move(auditFile))
     , m_problems(session.trace().problems())
-    , m_alerts(alerts.watch())
+    , m_keeper(timeline)
+    , m_reader(new TimelineReader(std::move(auditFile), timeline, this))
     , m_message(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_list(new QTreeWidget(this))
-    , m_timeline(new TimelineView(session.trace().nextHolders(), this))
+    , m_steps(new TimelineView(session.trace().nextHolders(), this))
     , m_card(new CardView(settings, this))
     , m_live(new LiveCard(session, m_card))
     , m_actions(new LockActionBar(this))
@@ -165,98 +170,131 @@ IncidentsPage::IncidentsPage(
     m_empty->setText(tr("Reading…"));
     makePlaceholder(m_empty);
     buildList();
-    buildCard(alerts);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(buildListPane());
-    m_splitter->addWidget(m_card);
+    m_splitter->addWidget(buildDetails(alerts));
     m_splitter->setStretchFactor(0, 1);
     m_splitter->setMinimumWidth(m_card->minimumWidth()); // else the page could not shrink until the card moves
     m_splitter->hide();
 
-    auto* alerting = new AlertBar(m_alerts, this);
+    auto* alerting = new AlertBar(alerts.watch(), this);
+    m_export = buildExport();
     m_message->setDismissible(true);
-    auto* layout = addParts(new QVBoxLayout(this), { alerting, m_message, { m_empty, 1 }, { m_splitter, 1 } });
-    orderTabs(layout);
+    auto* top = addParts(new QHBoxLayout, { { alerting, 1 }, { m_export, 0, Qt::AlignTop } });
+    orderTabs(addParts(new QVBoxLayout(this), { top, m_message, { m_empty, 1 }, { m_splitter, 1 } }));
 
     connect(alerting, &AlertBar::rulesWanted, &alerts, [&alerts] { alerts.openRules({}); });
     connect(alerting, &AlertBar::silencesWanted, &alerts, [&alerts] { alerts.openSilences({}); });
-    connect(&m_alerts, &AlertWatch::changed, this, &IncidentsPage::showList);
+    connect(&alerts.watch(), &AlertWatch::changed, this, &IncidentsPage::showList);
     connect(&m_problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
     connect(&Presentation::instance(), &Presentation::changed, this, &IncidentsPage::showList);
-    setUpSingleShot(m_next, this, &IncidentsPage::reload);
+    connect(&timeline, &TimelineKeeper::ticked, this, &IncidentsPage::showList);
+    connect(m_reader, &TimelineReader::recordingRead, this, &IncidentsPage::showList);
+    connect(m_reader, &TimelineReader::incidentsRead, this, &IncidentsPage::showRead);
 }
 
 void IncidentsPage::buildList()
 {
     m_list->setObjectName(QStringLiteral("incidents"));
-    setUpList(m_list, tr("Incidents"), { tr("Problem"), tr("Locks"), tr("Started"), tr("Duration"), tr("State") });
-    m_list->setItemDelegateForColumn(IncidentVerdict, new IncidentVerdictDelegate(m_list));
-    m_list->setTextElideMode(Qt::ElideMiddle);
+    setUpList(m_list, tr("Incidents"), timelineHeaders());
+    m_list->headerItem()->setTextAlignment(IncidentDuration, Qt::AlignRight | Qt::AlignVCenter);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setResizeContentsPrecision(measuredIncidentRows);
-    m_list->header()->setSectionResizeMode(IncidentLocks, QHeaderView::Stretch);
+    m_list->header()->setSectionResizeMode(IncidentSentence, QHeaderView::Stretch);
     m_actions->takeKeysOf(m_list);
+    m_actions->omitCopy();
 
-    connect(m_list, &QTreeWidget::currentItemChanged, this, &IncidentsPage::showSelected);
+    connect(m_list, &QTreeWidget::currentItemChanged, this, [this] {
+        m_selectsFirst = false;
+        showSelected();
+    });
     connect(m_list, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::History); });
 }
 
-void IncidentsPage::buildCard(AlertControl& alerts)
+QWidget* IncidentsPage::buildDetails(AlertControl& alerts)
 {
     m_silence = m_card->stepBox()->addButton(tr("&Silence…"));
     m_silence->setObjectName(QStringLiteral("silenceNotice"));
-    connect(m_silence, &QPushButton::clicked, &alerts,
-        [this, &alerts] { alerts.openSilences(m_shown.alerts.value(0).id); });
+    connect(m_silence, &QPushButton::clicked, &alerts, [this, &alerts] {
+        if (m_shown.finding)
+            alerts.openSilences(m_shown.finding->alerts.value(0).id);
+    });
 
     // An operator may also release a lock whose card does not advise that.
     connect(m_card, &CardView::cardShown, this, [this] {
         m_actions->setOffersRelease(m_actions->subject().mostReleased != 0 && !m_card->stepBox()->offersRelease());
     });
-    m_actions->setCommands([this] {
-        const Notice alert = m_shown.alerts.value(0);
-        return QList<LockActionBar::Command> { { tr("Command to inspect"), alert.look },
-            { tr("Command to diagnose"), alert.diagnose }, { tr("Command to trace"), alert.trace },
-            { tr("Command to fix"), alert.state == NoticeState::Resolved ? QString() : alert.mend } };
-    });
+
+    auto* pane = new QWidget(this);
+    m_details = addParts(flushLayout<QHBoxLayout>(pane, 0), { { m_card, 3 }, { m_steps, 2 } });
+    return pane;
 }
 
 QWidget* IncidentsPage::buildListPane()
 {
     auto* pane = new QWidget(this);
-    auto* visit = new QPushButton(tr("Go to that time"), pane);
-    visit->setObjectName(QStringLiteral("visitIncident"));
-    visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
-    auto* save = new QPushButton(tr("Export…"), pane);
-    save->setObjectName(QStringLiteral("exportRecordedIncident"));
-    connect(visit, &QPushButton::clicked, this, [this] {
-        if (const std::optional<RecordedIncident> incident = selected().incident)
-            Q_EMIT momentWanted(incident->lastSeenMs);
+    m_visit = new QPushButton(tr("Go to that time"), pane);
+    m_visit->setObjectName(QStringLiteral("visitIncident"));
+    m_visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
+    connect(m_visit, &QPushButton::clicked, this, [this] {
+        if (m_shown.finding && m_shown.finding->incident)
+            Q_EMIT momentWanted(m_shown.finding->incident->lastSeenMs);
     });
-    connect(save, &QPushButton::clicked, this, [this] {
-        if (const std::optional<RecordedIncident> incident = selected().incident)
-            Q_EMIT exportRequested(*incident);
+
+    m_unfold = new QPushButton(tr("List each repetition"), pane);
+    m_unfold->setObjectName(QStringLiteral("unfoldRepetitions"));
+    connect(m_unfold, &QPushButton::clicked, this, [this] {
+        m_unfolded += m_shown.id;
+        m_list->setFocus(Qt::OtherFocusReason);
+        showList();
     });
-    m_incidentButtons = { visit, save };
 
     auto* buttons = new QWidget(pane);
     auto* row = new WrapLayout(buttons, { controlSpacing, controlSpacing });
-    for (QWidget* part : std::initializer_list<QWidget*> { m_actions, visit, save })
+    for (QWidget* part : std::initializer_list<QWidget*> { m_actions, m_visit, m_unfold })
         row->addWidget(part);
     // The buttons are at the top, because messages cover the bottom of the page.
-    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 3 }, { m_timeline, 2 } });
+    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 1 } });
     return pane;
+}
+
+TimelineExport* IncidentsPage::buildExport()
+{
+    const auto makeReport = [this](qsizetype most) {
+        return timelineReport(m_entries, m_shown, m_live->exportedCard(), shownTimelineContext(m_problems.diagnosis()),
+            most, QDateTime::currentMSecsSinceEpoch());
+    };
+    auto* buttons = new TimelineExport(makeReport, this);
+    connect(buttons, &TimelineExport::incidentRequested, this, &IncidentsPage::exportRequested);
+    connect(buttons, &TimelineExport::succeeded, this, &IncidentsPage::succeeded);
+    connect(buttons, &TimelineExport::failed, this, &IncidentsPage::failed);
+    return buttons;
 }
 
 void IncidentsPage::setRecording(const QString& file, bool isRecorded, const QList<ConnectionSpec>& specs)
 {
-    m_specs = specs;
     m_isRecorded = isRecorded;
-    if (std::exchange(m_recording, file) != file)
-        m_incidents.clear();
-    reload();
+    m_reader->setRecording(file, specs);
+    showList();
 }
 
-void IncidentsPage::showEvent(QShowEvent*) { reload(); }
+void IncidentsPage::readRecordingAgain() { m_reader->readRecordingAgain(); }
+
+void IncidentsPage::showEvent(QShowEvent*)
+{
+    m_keeper.setVisited(true);
+    m_reader->setActive(true);
+
+    // A user who returns from a lock's history keeps the selection, unless something has happened meanwhile.
+    m_selectsFirst = m_selectsFirst || std::ranges::any_of(m_keeper.entries(), &TimelineEntry::isNew);
+    showList();
+}
+
+void IncidentsPage::hideEvent(QHideEvent*)
+{
+    m_keeper.setVisited(false);
+    m_reader->setActive(false);
+}
 
 // In a narrow window, the card moves below the list.
 void IncidentsPage::resizeEvent(QResizeEvent*)
@@ -267,106 +305,142 @@ void IncidentsPage::resizeEvent(QResizeEvent*)
         return;
 
     const int cardSize = isNarrow ? height() / 3 : m_card->sizeHint().width();
+    m_details->setDirection(isNarrow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_splitter->setOrientation(orientation);
     m_splitter->setSizes({ (isNarrow ? height() : width()) - cardSize, cardSize });
 }
 
-void IncidentsPage::reload()
+void IncidentsPage::showRead(const Status& status)
 {
-    m_next.stop();
-    const quint64 number = ++m_latestRead;
-    if (!isVisible())
-        return;
+    if (!status)
+        m_message->showError(status.error());
+    else if (!m_isRecorded)
+        m_message->showMessage(Tone::Info, tr("Recording is off, so new incidents stay here for only 15 minutes."));
+    else
+        m_message->clear();
+
+    m_empty->setText(status ? tr("No incidents have been recorded.") : QString());
     showList();
-    IncidentRead job { m_recording, {}, m_auditFile, m_specs, identifiedServers(m_problems.diagnosis().servers) };
-    runInPool<IncidentRead>(
-        this, job, &readIncidentList, [this, number, start = steadyNow()](const IncidentRead& read) {
-            if (number != m_latestRead)
-                return;
-            if (!read.incidents)
-                m_message->showError(read.incidents.error());
-            else if (!m_isRecorded)
-                m_message->showMessage(
-                    Tone::Info, tr("Recording is off, so new incidents stay here for only 15 minutes."));
-            else
-                m_message->clear();
-            m_empty->setText(read.incidents ? tr("No incidents have been recorded.") : QString());
-            m_incidents = read.incidents.value_or(QList<RecordedIncident>());
-            showList();
-            const auto took = std::chrono::duration_cast<Milliseconds>(steadyNow() - start);
-            m_next.start(std::max(incidentReloadPause, took * restAfterIncidentRead));
-        });
+    m_selectsFirst = m_selectsFirst && (m_entries.isEmpty() || m_shown.isConnected());
 }
 
 void IncidentsPage::showList()
 {
     if (!isVisible())
         return;
-    const ProblemListEntry before = selected();
-    m_entries = problemList(m_problems.diagnosis(), m_incidents, m_alerts.notices());
-    for (ProblemListEntry& entry : m_entries)
-        std::ranges::transform(entry.alerts, entry.alerts.begin(), presentableNotice);
+
+    const TimelineEntry before = selected();
+    m_entries = m_keeper.entries(m_unfolded);
     const QSignalBlocker quiet(m_list);
-    while (m_list->topLevelItemCount() > m_entries.size())
-        delete m_list->topLevelItem(m_list->topLevelItemCount() - 1);
-    auto current = int(std::ranges::max_element(m_entries, {}, weightOfEntry) - m_entries.begin());
-    for (auto row = 0; row < m_entries.size(); ++row) {
-        QTreeWidgetItem* item = m_list->topLevelItem(row);
-        (item ? static_cast<IncidentItem*>(item) : new IncidentItem(m_list, m_problems))->setEntry(m_entries.at(row));
-        current = isSameEntry(before, m_entries.at(row)) ? row : current;
-    }
-    if (m_list->currentItem() != m_list->topLevelItem(current))
-        m_list->setCurrentItem(m_list->topLevelItem(current));
-    for (const int column : { IncidentVerdict, IncidentStart, IncidentDuration, IncidentState })
-        m_list->setColumnWidth(column,
-            std::max(m_list->header()->sectionSizeHint(column),
-                static_cast<QAbstractItemView*>(m_list)->sizeHintForColumn(column))
-                + 16);
-    // A short list leaves its room to the timeline.
-    m_list->setMaximumHeight(m_list->header()->sizeHint().height()
-        + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
+    placeRows();
+
+    const auto isSame = [&before](const TimelineEntry& entry) { return isSameTimelineEntry(before, entry); };
+    const auto repeatsIt = [&before](const TimelineEntry& entry) { return entry.id == before.id; };
+    if (m_selectsFirst || (!select(isSame) && !select(repeatsIt)))
+        select([](const TimelineEntry&) { return true; });
+
+    fitColumns();
     m_list->viewport()->update();
     m_empty->setVisible(m_entries.isEmpty());
     m_splitter->setVisible(!m_entries.isEmpty());
+    m_export->setEnabled(!m_entries.isEmpty());
     showSelected();
 }
 
-ProblemListEntry IncidentsPage::selected() const { return m_entries.value(m_list->currentIndex().row()); }
+void IncidentsPage::placeRows()
+{
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    int rows = 0;
+    const auto nextItem = [this, &rows] {
+        IncidentItem* item = itemAt(rows++);
+        return item ? item : new IncidentItem(m_list, m_problems.diagnosis());
+    };
+
+    QString heading;
+    for (const TimelineEntry& entry : std::as_const(m_entries)) {
+        if (const QString own = timelineHeading(entry, nowMs); std::exchange(heading, own) != own)
+            nextItem()->setHeading(own);
+        nextItem()->setEntry(entry);
+    }
+    while (m_list->topLevelItemCount() > rows)
+        delete m_list->topLevelItem(m_list->topLevelItemCount() - 1);
+}
+
+// A column never shrinks, so that the sentences keep their place while durations count.
+void IncidentsPage::fitColumns()
+{
+    for (const int column : { IncidentTime, IncidentTitle, IncidentDuration }) {
+        const int wanted = std::max(m_list->header()->sectionSizeHint(column),
+            static_cast<QAbstractItemView*>(m_list)->sizeHintForColumn(column));
+        if (wanted > m_list->columnWidth(column))
+            m_list->setColumnWidth(column, wanted + controlSpacing);
+    }
+}
+
+IncidentItem* IncidentsPage::itemAt(int row) const { return static_cast<IncidentItem*>(m_list->topLevelItem(row)); }
+
+TimelineEntry IncidentsPage::selected() const
+{
+    const IncidentItem* item = itemAt(m_list->currentIndex().row());
+    return item ? item->entry() : TimelineEntry();
+}
+
+bool IncidentsPage::select(const std::function<bool(const TimelineEntry&)>& isWanted)
+{
+    for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
+        IncidentItem* item = itemAt(row);
+        if (item->isHeading() || !isWanted(item->entry()))
+            continue;
+        if (m_list->currentItem() != item || !item->isSelected())
+            m_list->setCurrentItem(item);
+        return true;
+    }
+    return false;
+}
 
 void IncidentsPage::selectAlert(const QString& noticeId)
 {
-    const auto found = std::ranges::find_if(std::as_const(m_entries), [&noticeId](const ProblemListEntry& entry) {
-        return !entry.alerts.isEmpty() && (noticeId.isEmpty() || entry.alerts.first().id == noticeId);
+    const bool isFound = select([&noticeId](const TimelineEntry& entry) {
+        return entry.finding && !entry.finding->alerts.isEmpty()
+            && (noticeId.isEmpty() || entry.finding->alerts.first().id == noticeId);
     });
-    if (found != m_entries.cend())
-        m_list->setCurrentItem(m_list->topLevelItem(int(found - m_entries.cbegin())));
+    m_selectsFirst = m_selectsFirst && !isFound;
+}
+
+void IncidentsPage::selectDiagnosis()
+{
+    showList();
+    m_selectsFirst = !select([](const TimelineEntry& entry) { return entry.diagnosis != nullptr; });
 }
 
 void IncidentsPage::showSelected()
 {
-    const ProblemListEntry entry = withOwnAlertedHolds(selected());
-    if (!isSameEntry(std::exchange(m_shown, entry), entry))
+    TimelineEntry entry = selected();
+    const ProblemListEntry finding = withOwnAlertedHolds(entry.finding ? *entry.finding : ProblemListEntry());
+    if (entry.finding)
+        entry.finding = std::make_shared<const ProblemListEntry>(finding);
+    if (!isSameTimelineEntry(std::exchange(m_shown, entry), entry))
         m_actions->setSubject({});
     if (m_entries.isEmpty())
         return m_live->follow({});
 
-    m_actions->setSubject(withSelectedHolds(subjectOfEntry(entry), m_actions->subject()));
-    m_timeline->showEntry(entry);
+    m_actions->setSubject(withSelectedHolds(subjectOfTimelineEntry(entry), m_actions->subject()));
+    m_export->setSelected(entry, m_actions->subject());
+    m_steps->showEntry(finding);
 
-    const Notice alert = entry.alerts.value(0);
-    m_silence->setVisible(!entry.alerts.isEmpty() && !Presentation::isOn() && alert.state != NoticeState::Resolved
+    const Notice alert = finding.alerts.value(0);
+    m_silence->setVisible(!finding.alerts.isEmpty() && !Presentation::isOn() && alert.state != NoticeState::Resolved
         && alert.rule != QLatin1StringView("blind"));
+    m_visit->setVisible(finding.incident.has_value());
+    m_unfold->setVisible(entry.count > 1);
 
     // The facts of a key describe it as it is now, which says nothing about a problem that is over.
-    const Problem* current = entry.problem && entry.problem->isCurrent() ? &*entry.problem : nullptr;
+    const Problem* current = finding.problem && finding.problem->isCurrent() ? &*finding.problem : nullptr;
     const auto make = [entry](const CardContext& context) {
-        return incidentCard(entry, context, QDateTime::currentMSecsSinceEpoch());
+        return timelineCard(entry, context, QDateTime::currentMSecsSinceEpoch());
     };
-    m_live->follow({ make, m_actions->subject(), factSubjectOfFinding(current, entry.lead ? &*entry.lead : nullptr) });
-
-    for (QWidget* button : std::as_const(m_incidentButtons))
-        button->setVisible(entry.incident.has_value());
-    m_incidentButtons.constLast()->setEnabled(!Presentation::isOn()); // an export names clients
+    m_live->follow(
+        { make, m_actions->subject(), factSubjectOfFinding(current, finding.lead ? &*finding.lead : nullptr) });
 }
 
 } // namespace lockscope

@@ -19,14 +19,14 @@ namespace lockscope {
 TimelineView::TimelineView(const NextHolders& names, QWidget* parent)
     : QScrollArea(parent)
     , m_nextHolders(names)
-    , m_heading(headingLabel(tr("What happened"), this))
+    , m_heading(headingLabel(tr("Course of this incident"), this))
     , m_cycle(new DeadlockGraph(this))
     , m_events(new FactRows(this))
 {
     setObjectName(QStringLiteral("incidentTimeline"));
     setUpScrolling(this, m_heading->text());
     auto* content = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(content, { tightMargin, 0, tightMargin, 0 }, paneMargin),
+    addParts(paddedLayout<QVBoxLayout>(content, { paneMargin, tightMargin, paneMargin, 0 }, paneMargin),
         { m_heading, m_events, { m_cycle, 0, Qt::AlignLeading }, boxStretch(1) });
     setWidget(content);
 }
@@ -54,6 +54,7 @@ void TimelineView::showEntry(const ProblemListEntry& entry)
     }
     m_events->setRows(rows);
     m_heading->setHidden(rows.isEmpty());
+    setHidden(rows.isEmpty());
 }
 
 } // namespace lockscope

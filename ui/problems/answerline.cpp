@@ -129,9 +129,9 @@ void AnswerLine::refresh()
 
 void AnswerLine::refreshMore()
 {
-    const int others = m_entries.count() - 1;
+    const int others = m_entries.otherCount();
     Tone worst = Tone::Neutral;
-    for (int i = 1; i <= others; ++i) {
+    for (int i = 1; i < m_entries.count(); ++i) {
         if (const Tone tone = m_entries.line(i)->tone(); tone >= Tone::Warning)
             worst = std::max(worst, tone);
     }

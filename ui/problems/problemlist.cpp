@@ -104,7 +104,7 @@ ProblemList::ProblemList(const ProblemReport& report, const LockTrends& trends, 
 
 void ProblemList::setEntries(const QList<AnswerEntry>& entries)
 {
-    m_entries = entries;
+    m_entries = withHintsOpened(entries);
     arrange();
 }
 
@@ -118,7 +118,7 @@ void ProblemList::arrange()
 {
     const bool isStill = (m_isAimedAt || isVisible()) && count() > 0 && !m_entries.isEmpty();
     QSet<QByteArray> gone;
-    const QList<AnswerEntry> entries = isStill ? entriesInPlace(gone) : m_entries;
+    const QList<AnswerEntry> entries = withTimelineLink(isStill ? entriesInPlace(gone) : m_entries);
 
     if (!entries.isEmpty()) {
         const AnswerRank rank = entries.constFirst().rank;
@@ -133,7 +133,7 @@ QList<AnswerEntry> ProblemList::entriesInPlace(QSet<QByteArray>& gone) const
 {
     QList<AnswerEntry> entries;
     QHash<QByteArray, qsizetype> places;
-    for (int i = 0; i < count(); ++i) {
+    for (int i = 0; i < std::min<qsizetype>(count(), mostOpenedAnswers); ++i) {
         entries += *line(i);
         places.insert(line(i)->row.id, i);
         gone.insert(line(i)->row.id);
@@ -200,7 +200,8 @@ void ProblemList::placeLines(const QList<AnswerEntry>& entries, const QSet<QByte
 void ProblemList::setCircumstances(const CommandTarget& target, bool canTrace, bool isConfirmed)
 {
     const bool hasChanged = target.isTraceRefused != m_setting.target.isTraceRefused || canTrace != m_setting.canTrace
-        || isConfirmed != m_setting.isConfirmed;
+        || isConfirmed != m_setting.isConfirmed
+        || target.recentDiagnoses.size() != m_setting.target.recentDiagnoses.size();
     m_setting.target = target;
     m_setting.canTrace = canTrace;
     m_setting.isConfirmed = isConfirmed;
@@ -224,11 +225,12 @@ ProblemLine* ProblemList::selectedLine() const
     return isSelected && !current->isNote() && !current->isOutdated ? current : nullptr;
 }
 
-QSize ProblemList::sizeHint() const
+int ProblemList::otherCount() const
 {
-    constexpr int mostLines = 8; // further lines scroll
-    return { 0, std::clamp(count() - 1, 0, mostLines) * answerHeight(fontMetrics()) };
+    return int(count() > mostOpenedAnswers ? std::max(m_entries.size(), mostOpenedAnswers) : count()) - 1;
 }
+
+QSize ProblemList::sizeHint() const { return { 0, std::max(count() - 1, 0) * answerHeight(fontMetrics()) }; }
 
 QRect ProblemList::buttonRect(int index, bool isShow) const
 {
@@ -268,6 +270,8 @@ void ProblemList::showLine(int index)
         sendLockRequest(*this, LockRequest::Action::CheckServer, {});
     else if (entry.note.target == AnswerNote::Target::Hint)
         Q_EMIT hintRequested(entry.row.id);
+    else if (entry.note.target == AnswerNote::Target::Timeline)
+        Q_EMIT timelineRequested();
 }
 
 void ProblemList::openHistory(int index)

@@ -9,7 +9,7 @@
 namespace lockscope {
 
 /// The entries of the answer line, the worst first. The AnswerLine shows the first one, and opens this list for the
-/// others. While the user aims at either, no entry goes or moves, and only a worse one takes the first place. GUI
+/// next few. While the user aims at either, no entry goes or moves, and only a worse one takes the first place. GUI
 /// thread.
 class ProblemList final : public QListWidget {
     Q_OBJECT
@@ -32,6 +32,8 @@ public:
     void requestMenu(int index, const QPoint& globalPosition);
 
     [[nodiscard]] ProblemLine* line(int index) const { return static_cast<ProblemLine*>(item(index)); } ///< may be null
+    /// The entries after the first, including those that only the timeline shows.
+    [[nodiscard]] int otherCount() const;
     [[nodiscard]] ProblemLine* selectedLine() const; ///< null unless a current problem or lead is selected
     /// In the viewport. `isShow` is false for the line's other button. Empty if the line lacks that button.
     [[nodiscard]] QRect buttonRect(int index, bool isShow) const;
@@ -42,6 +44,7 @@ Q_SIGNALS:
     void lineChosen(); ///< by the user; see selectedLine()
     void diagnoseRequested(); ///< by the button of a line
     void hintRequested(const QByteArray& id);
+    void timelineRequested();
     void menuRequested(const QPoint& globalPosition); ///< for the selected line
     void finished(); ///< the user is done with the open list
 
@@ -63,7 +66,7 @@ private:
 
     ProblemLineSetting m_setting;
     QList<AnswerEntry> m_entries;
-    AnswerRank m_firstRank = AnswerRank::Past; // that the first line had when it took its place
+    AnswerRank m_firstRank = AnswerRank::LeftOut; // that the first line had when it took its place
     QByteArray m_pressedId;
     bool m_isAimedAt = false;
     bool m_isArranging = false;

@@ -21,7 +21,9 @@
 #include "families/familiesdialog.h"
 #include "families/familyfaults.h"
 #include "families/familyfilewatcher.h"
+#include "incidents/diagnosismessage.h"
 #include "incidents/incidentspage.h"
+#include "incidents/timelinekeeper.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
@@ -118,6 +120,7 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     new RequestControl(context, subject, *m_table, *m_guide, *m_operations, *m_story);
     buildLocksPage(context);
     buildCentre();
+    wireTimeline();
     buildStatusBar();
     new PresentationSwitch(context, *findChild<BannerArea*>());
     buildMenus();
@@ -427,9 +430,21 @@ void DeploymentTab::wirePast()
         [this] { details()->showEventsUntil(m_session->past() ? m_session->past()->atMs : 0); });
 }
 
+void DeploymentTab::wireTimeline()
+{
+    m_timeline = new TimelineKeeper(*m_session, m_alerts->watch(), m_monitor->sampler().trends(), this);
+    connect(m_monitor, &MonitorControl::answered, m_timeline, &TimelineKeeper::setAnswers);
+    connect(m_timeline, &TimelineKeeper::newsChanged, m_pageBar, &PageBar::setHasNews);
+
+    auto* message = new DiagnosisMessage(*m_session, *m_timeline, this);
+    findChild<BannerArea*>()->add(message->strip(), BannerArea::Kind::Private);
+    connect(message, &DiagnosisMessage::resultWanted, this,
+        [this] { static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectDiagnosis(); });
+}
+
 QWidget* DeploymentTab::makeIncidentsPage()
 {
-    auto* page = new IncidentsPage(m_options.auditFile, *m_session, m_settings, *m_alerts, this);
+    auto* page = new IncidentsPage(m_options.auditFile, *m_session, m_settings, *m_alerts, *m_timeline, this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
         page->setRecording(m_past->file(),
@@ -440,6 +455,10 @@ QWidget* DeploymentTab::makeIncidentsPage()
     connect(&m_past->keeper(), &RecordingKeeper::sharedChanged, page, follow);
     connect(m_session, &Session::deploymentChanged, page, follow);
     connect(m_past, &PastControl::fileOpened, page, follow);
+    connect(&m_past->keeper(), &RecordingKeeper::sharedExtended, page, &IncidentsPage::readRecordingAgain);
+    connect(page, &IncidentsPage::failed, m_notice, &MessageStrip::showError);
+    connect(page, &IncidentsPage::succeeded, m_notice,
+        [this](const QString& text) { m_notice->showMessage(Tone::Positive, text); });
     connect(page, &IncidentsPage::momentWanted, m_past, &PastControl::go);
     connect(page, &IncidentsPage::exportRequested, this,
         [this](const RecordedIncident& incident) { m_problems->exportRecorded(incident, m_past->file()); });
@@ -466,6 +485,7 @@ void DeploymentTab::followDeployment()
 void DeploymentTab::showDelta(LockDelta&& delta)
 {
     m_session->trace().problems().take(delta);
+    m_timeline->take(delta);
     showAnnouncements(*m_announcements, delta.announcements.received);
     if (delta.eventsDropped > 0)
         m_monitor->sampler().noteDroppedEvents();

@@ -38,6 +38,7 @@ class SecretStore;
 class Settings;
 class StoryControl;
 class TableControl;
+class TimelineKeeper;
 class WallBoard;
 class WatchSession;
 struct JumpScope;
@@ -136,6 +137,7 @@ private:
     void wireAlerts();
     void wireSession();
     void wirePast();
+    void wireTimeline();
     [[nodiscard]] QWidget* makeIncidentsPage();
     void restoreSettings();
 
@@ -166,6 +168,7 @@ private:
     MonitorControl* m_monitor = nullptr;
     ProblemControl* m_problems = nullptr;
     StoryControl* m_story = nullptr;
+    TimelineKeeper* m_timeline = nullptr;
     Guide* m_guide = nullptr;
 
     QStatusBar* m_statusBar;

@@ -19,6 +19,8 @@
 #include "tab/tablecontrol.h"
 #include "trends/trendstrip.h"
 
+#include <QDateTime>
+
 namespace lockscope {
 
 MonitorControl::MonitorControl(const WindowContext& context, TableControl& table, const ConnectionChoice& choice)
@@ -47,6 +49,8 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followCircumstances);
     connect(
         m_problems, &ProblemList::diagnoseRequested, context.registry.action(ActionId::Diagnose), &QAction::trigger);
+    connect(
+        m_problems, &ProblemList::timelineRequested, this, [this] { m_context.pages.open(ActionId::ShowIncidents); });
     connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
     connect(&context.session, &Session::deploymentChanged, this, [this] {
         m_outline = {};
@@ -108,13 +112,16 @@ void MonitorControl::refreshAnswer()
 {
     const Session& session = m_context.session;
     m_answer->setHidden(session.past().has_value());
-    if (session.past())
-        return m_problems->setEntries({});
+    if (session.past()) {
+        m_problems->setEntries({});
+        Q_EMIT answered({});
+        return;
+    }
 
     const SessionTrace& trace = session.trace();
     const ProblemReport& report = trace.problems().diagnosis();
     m_outline.update({ report, m_sampler->trends().groups(), *m_table.model()->census().rows });
-    m_problems->setEntries(answerEntries({ .outline = m_outline,
+    const QList<AnswerEntry> entries = answerEntries({ .outline = m_outline,
         .report = report,
         .activity = m_activity,
         .tally = trace.tally(),
@@ -125,7 +132,10 @@ void MonitorControl::refreshAnswer()
         .leftOut = omissionRemarks(session.status()),
         .mayBeWrongDatabase = otherDatabasesSpot(session.status()) && !m_choice.hasChosenDatabase(),
         .isTracing = trace.flow().step() == TraceFlow::Step::Running,
-        .hidesNames = Presentation::isOn() }));
+        .hidesNames = Presentation::isOn(),
+        .nowMs = QDateTime::currentMSecsSinceEpoch() });
+    m_problems->setEntries(entries);
+    Q_EMIT answered(entries);
 }
 
 void MonitorControl::followTrace()

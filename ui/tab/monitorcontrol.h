@@ -35,6 +35,9 @@ public:
     void setActivity(const ActivityTable& activity); ///< of the present
     void listHintsOf(BannerArea& banners); ///< `banners` is in the same tab
 
+Q_SIGNALS:
+    void answered(const QList<lockscope::AnswerEntry>& entries); ///< all of the present, whenever they were made
+
 private:
     [[nodiscard]] QList<AnswerEntry> hints() const;
     void refreshAnswer();

@@ -192,8 +192,26 @@ void PageBar::addView(ActionId view, const QString& title)
 
 void PageBar::setAlertCount(qsizetype count, Tone tone)
 {
-    m_incidents->setMark(count > 0 ? std::optional(tone) : std::nullopt);
-    m_incidents->setAccessibleDescription(count > 0 ? tr("%Ln alerts", nullptr, int(count)) : QString());
+    m_alertCount = count;
+    m_alertTone = tone;
+    markIncidents();
+}
+
+void PageBar::setHasNews(bool hasNews)
+{
+    m_hasNews = hasNews;
+    markIncidents();
+}
+
+void PageBar::markIncidents()
+{
+    QStringList marks;
+    if (m_alertCount > 0)
+        marks += tr("%Ln alerts", nullptr, int(m_alertCount));
+    if (m_hasNews)
+        marks += tr("New entries");
+    m_incidents->setMark(marks.isEmpty() ? std::nullopt : std::optional(m_alertCount > 0 ? m_alertTone : Tone::Info));
+    m_incidents->setAccessibleDescription(marks.join(u", "));
 }
 
 void PageBar::paintEvent(QPaintEvent*)

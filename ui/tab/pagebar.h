@@ -22,6 +22,8 @@ public:
     [[nodiscard]] QWidget* viewBar() const { return m_viewBar; } ///< for the tab to place above the page
     /// Marks the Incidents page; 0: no mark.
     void setAlertCount(qsizetype count, Tone tone);
+    /// Marks it too, unless an alert does: the timeline has entries that the user has not seen.
+    void setHasNews(bool hasNews);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -32,11 +34,15 @@ Q_SIGNALS:
 private:
     [[nodiscard]] PageButton* addPage(ActionId page);
     void addView(ActionId view, const QString& title);
+    void markIncidents();
 
     const ActionRegistry& m_registry;
     PageList& m_pages;
     QWidget* m_viewBar;
     PageButton* m_incidents = nullptr;
+    qsizetype m_alertCount = 0;
+    Tone m_alertTone = Tone::Neutral;
+    bool m_hasNews = false;
 };
 
 /// The first view of the page that has this view.

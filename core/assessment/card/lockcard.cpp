@@ -205,6 +205,9 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
                 : QString() };
     }
 
+    if (context.target.hasJustDiagnosed(lock.key, lock.firstSeen))
+        return { CardWords::tr("If work is blocked, check whether the holder is running and making progress.") };
+
     CardStep step { CardWords::tr("Diagnose the lock to see whether its holder is active and who is waiting."),
         StepAction::Diagnose };
     if (context.disclosure != Disclosure::Nothing)

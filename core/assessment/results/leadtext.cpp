@@ -109,7 +109,7 @@ LeadText unservedLeadText(const Lead& lead)
                       "with the length of a hold.") };
 }
 
-LeadText unbalancedLeadText(const Lead& lead)
+LeadText unbalancedLeadText(const Lead& lead, bool wasJustDiagnosed)
 {
     if (lead.cause == LeadCause::StrayReleases) {
         return { {}, LeadWords::tr("%n releases found the lock already free.", nullptr, pluralCount(lead.count)),
@@ -141,8 +141,9 @@ LeadText unbalancedLeadText(const Lead& lead)
                   .arg(displayText(lead.errorCode));
     return { {}, facts,
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
-        lead.holdFault != HoldFault::None
-            ? holdFaultAdvice(lead.holdFault)
+        lead.holdFault != HoldFault::None ? holdFaultAdvice(lead.holdFault)
+            : wasJustDiagnosed
+            ? LeadWords::tr("Check whether the work outlasts the TTL.")
             : LeadWords::tr("Check whether the work outlasts the TTL. A longer diagnosis may show that.") };
 }
 
@@ -283,7 +284,7 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
             return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     }
-    if (!isDecidedByLaterHolds(cause))
+    if (!isDecidedByLaterHolds(cause) || target.hasJustDiagnosed(group.keys.first()))
         return {};
     // The next hold of the group may have another key.
     const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
@@ -329,13 +330,16 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         return commonStopText(lead);
     using enum LeadCause;
     const LeadCause cause = lead.lead.cause;
+    const bool wasJustDiagnosed = target.hasJustDiagnosed(lead.keys.value(0));
     LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
         : cause <= GaveUp                 ? unservedLeadText(lead.lead)
-        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
+        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead, wasJustDiagnosed)
         : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
                                           : openHoldLeadText(lead.lead, lead.keys.value(0));
+    if (wasJustDiagnosed && cause == RefusingHold)
+        text.decision = LeadWords::tr("Check whether the holder is running and making progress.");
     if (lead.lead.diagnosedMs > 0)
         text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(wallSecondText(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())

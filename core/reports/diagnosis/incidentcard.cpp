@@ -69,11 +69,9 @@ QString alertStateText(const Notice& alert, ProblemState problem)
 
 QString entryStateText(const ProblemListEntry& entry, ProblemState state)
 {
-    const QString text = state == ProblemState::Current ? IncidentWords::tr("Ongoing")
-        : state == ProblemState::Ended                  ? endedStateText(entry)
-                                                        : IncidentWords::tr("Not seen again");
-    const QString alert = entry.alerts.isEmpty() ? QString() : alertStateText(entry.alerts.first(), state);
-    return alert.isEmpty() ? text : QString(text + u" \u00b7 " + alert);
+    return state == ProblemState::Current ? IncidentWords::tr("Ongoing")
+        : state == ProblemState::Ended    ? endedStateText(entry)
+                                          : IncidentWords::tr("Not seen again");
 }
 
 /// A problem began no later than its start.
@@ -254,6 +252,7 @@ IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& repo
     const ProblemState state = stateOfEntry(entry, nowMs);
     IncidentRow row { .duration = entryDurationText(entry, state, nowMs),
         .state = entryStateText(entry, state),
+        .alertState = entry.alerts.isEmpty() ? QString() : alertStateText(entry.alerts.first(), state),
         .isOngoing = state == ProblemState::Current };
     const Notice alert = entry.alerts.value(0);
     if (entry.problem) {
@@ -285,6 +284,8 @@ LockCard incidentCard(const ProblemListEntry& entry, const CardContext& context,
     const IncidentRow row = incidentRow(entry, *context.report, nowMs);
     card.verdict = row.verdict;
     card.tone = row.tone;
+    if (!row.isOngoing && !row.state.isEmpty())
+        card.evidence.prepend({ IncidentWords::tr("State"), row.state, true });
     if (!entry.incident)
         return card;
 

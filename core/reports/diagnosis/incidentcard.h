@@ -13,7 +13,8 @@ struct IncidentRow {
     CardTone tone = CardTone::Muted; ///< Muted unless the entry is ongoing
     QString locks {};
     QString duration {}; ///< empty if it is unknown
-    QString state {}; ///< `Ongoing · alert firing`, `Ended: expired`; empty for a lead
+    QString state {}; ///< `Ongoing`, `Ended: expired`; empty for a lead
+    QString alertState {}; ///< `alert firing`, `silenced`; may be empty
     bool isOngoing = false;
 };
 

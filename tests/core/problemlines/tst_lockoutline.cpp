@@ -103,7 +103,7 @@ void LockOutlineTest::otherDatabasesAreTheLeastImportantEntry()
     const ActivityTable activity;
     AnswerReading reading { watch.outline, watch.report, activity, { .state = ProblemTally::State::Complete } };
     reading.tally.groups.working = 1;
-    reading.hints = { { AnswerRank::Past } };
+    reading.hints = { { AnswerRank::Hint } };
     reading.leftOut = { u"other databases contain keys"_s };
 
     const QList<AnswerEntry> chosen = answerEntries(reading);
@@ -158,7 +158,8 @@ void LockOutlineTest::onlyCountedProblemsHaveAColor()
     const ProblemTally tally = ProblemCounter().count(watch.report, Health::Live, false, {});
     QCOMPARE(tally.problems, 1);
     QCOMPARE(std::ranges::count_if(rows, &OutlineRow::isProblem), tally.problems);
-    QCOMPARE(std::ranges::count(watch.answers(tally), AnswerRank::Past, &AnswerEntry::rank), 2);
+    const auto hasEnded = [](const AnswerEntry& entry) { return entry.row.problem && entry.row.problem->hasEnded(); };
+    QCOMPARE(std::ranges::count_if(watch.answers(tally), hasEnded), 0);
     QVERIFY(watch.cellsOf(rows.at(0)).sentence.startsWith(u"lock:billing looks stuck: "));
 }
 

@@ -570,10 +570,8 @@ void WaitingLineTest::aSlowCauseLeadsWhileTheHoldsShowIt()
     stage.workers[2].holdMs = 40;
     stage.run(55);
     QCOMPARE(stage.line().title, isOfOneKey ? u"Incomplete"_s : u"No problems found"_s);
-    const AnswerEntry past = stage.entries().constLast();
-    QVERIFY(past.rank == AnswerRank::Past && !past.note.isTrouble);
-    QVERIFY2(past.note.sentence.endsWith(time + u", 10.0.0.3 held lock:stock far longer than usual."_s),
-        qPrintable(past.note.sentence));
+    QCOMPARE(stage.entries().size(), 1);
+    QCOMPARE(stage.line().sentence.contains(time), !isOfOneKey);
 
     // The old trace does not name the client that is slow next, even if its report comes again.
     stage.workers[0].holdMs = 900;
@@ -860,7 +858,7 @@ void WaitingLineTest::aRunningTraceDoesNotOutlastTheTrouble()
     for (int second = 80; second <= 90; ++second)
         QVERIFY2(lines.at(second).isTrouble != isFixed, qPrintable(lines.at(second).sentence));
     QVERIFY2(stage.line().isAllClear == isFixed, qPrintable(stage.line().sentence));
-    QCOMPARE(stage.entries().constLast().rank == AnswerRank::Past, isFixed);
+    QCOMPARE(stage.causes.all().value(0).state == TracedCause::State::Over, isFixed);
 }
 
 void WaitingLineTest::aPastCauseHasTheTimeOfItsHolds()
@@ -878,8 +876,7 @@ void WaitingLineTest::aPastCauseHasTheTimeOfItsHolds()
 
         const TracedCause cause = stage.causes.all().value(0);
         QCOMPARE_LE(qAbs(cause.appliedMs() - fixedMs), 5000);
-        const QString sentence = stage.entries().constLast().note.sentence;
-        QVERIFY2(sentence.contains(LineStage::clockText(cause.appliedMs())), qPrintable(sentence));
+        QCOMPARE(stage.entries().size(), 1);
     }
 }
 

@@ -140,7 +140,10 @@ void IncidentCardTest::anAlertIsAStateOfItsIncident()
     RecordedIncident incident = abandonedLocks(1);
     incident.endedMs = 0;
     ProblemListEntry entry = entryOf(incident);
-    const auto state = [&] { return incidentRow(entry, m_report, incident.lastSeenMs).state; };
+    const auto state = [&] {
+        const IncidentRow row = incidentRow(entry, m_report, incident.lastSeenMs);
+        return row.alertState.isEmpty() ? row.state : QString(row.state + u" · " + row.alertState);
+    };
     const auto card = [&] { return incidentCard(entry, { .report = &m_report }, incident.lastSeenMs); };
     const LockCard withoutAlert = card();
     QCOMPARE(state(), u"Ongoing"_s);
@@ -159,7 +162,7 @@ void IncidentCardTest::anAlertIsAStateOfItsIncident()
 
     ProblemListEntry ended = entryOf(abandonedLocks(1));
     ended.alerts = entry.alerts;
-    const QString endedState = incidentRow(ended, m_report, incident.lastSeenMs).state;
+    const QString endedState = incidentRow(ended, m_report, incident.lastSeenMs).alertState;
     QVERIFY2(
         endedState.startsWith(u"Ended") && endedState.endsWith(u" · alert not yet resolved"), qPrintable(endedState));
 

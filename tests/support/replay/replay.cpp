@@ -177,6 +177,8 @@ void Replay::publish()
     m_ledger.review(find);
     LockDelta delta = m_watch.takeDelta();
     delta.status.nodes.first().errors = m_server.errors((m_server.nowMs() - m_startMs) / 1000);
+    if (m_deltaObserver)
+        m_deltaObserver(delta);
     m_ledger.apply(delta, find);
     if (m_period)
         m_period->take(delta);

@@ -28,6 +28,8 @@ public:
     void openWindow();
     /// Calls `observer` with each report of the window from now on.
     void followWindow(std::function<void(const ProblemReport&)> observer) { m_windowObserver = std::move(observer); }
+    /// Calls `observer` with each delta before anything else gets it. It may change the status.
+    void followDeltas(std::function<void(LockDelta&)> observer) { m_deltaObserver = std::move(observer); }
     /// Writes what this process sees from now on, as `record` does.
     void record();
     /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
@@ -61,6 +63,7 @@ public:
 
     /// As of the latest second; requires openWindow().
     [[nodiscard]] const ProblemReport& window() const { return m_windowReport; }
+    [[nodiscard]] const LockAccount& account() const { return m_log.account(); }
     /// The stored incidents; none without record().
     [[nodiscard]] QList<RecordedIncident> incidents();
     [[nodiscard]] const LockMirror& table() const { return m_judge.locks(); }
@@ -101,6 +104,7 @@ private:
     std::optional<ObservationPeriod> m_period;
     std::function<void(const ObservationPeriod&)> m_observer;
     std::function<void(const ProblemReport&)> m_windowObserver;
+    std::function<void(LockDelta&)> m_deltaObserver;
     std::optional<QueryAnswer> m_answer;
     ObservedStory m_story;
     KeyJournal m_journal;

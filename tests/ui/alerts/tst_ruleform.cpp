@@ -7,6 +7,7 @@
 #include "locktable/filterbar.h"
 #include "support/buildpaths.h"
 #include "ui/livewindow.h"
+#include "ui/timelinerows.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -154,7 +155,7 @@ void RuleFormTest::criticalProblemsAlertInTheWindow()
 
     // Each alert shares the row of its problem.
     live.action(ActionId::ShowAlerts)->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(live.part<QTreeWidget>("incidents")->topLevelItemCount(), 2, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(findingRows(live.part<QTreeWidget>("incidents")).size(), 2, patienceMs);
 }
 
 void RuleFormTest::editsKeepCommentsAndUnknownKeys()
@@ -215,12 +216,13 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     details.window()->resize(1280, 480);
     QTRY_COMPARE_WITH_TIMEOUT(bar->visibleRegion(), QRegion(bar->rect()), patienceMs);
     QVERIFY(!details.isAncestorOf(bar)); // the details scroll
-    // The commands under "Copy as" name the server.
-    const auto copiedTexts = [bar] {
-        QMenu* menu = bar->findChild<QToolButton*>(u"copyLocks"_s)->menu();
+    // The commands in the Export menu name the server.
+    const auto copiedTexts = [page] {
+        auto* menu = page->findChild<QMenu*>(u"timelineExport"_s);
         Q_EMIT menu->aboutToShow();
-        QString texts;
-        for (const QList<QAction*> actions = menu->actions(); QAction * action : actions) {
+        page->findChild<QPushButton*>(u"copyTimeline"_s)->click();
+        QString texts = QGuiApplication::clipboard()->text();
+        for (const QList<QAction*> actions = menu->findChildren<QAction*>(u"copyText"_s); QAction * action : actions) {
             action->trigger();
             texts += QGuiApplication::clipboard()->text() + u'\n';
         }

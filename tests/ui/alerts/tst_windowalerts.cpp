@@ -11,6 +11,7 @@
 #include "support/testsupport.h"
 #include "ui/alerts/optionaldbus.h"
 #include "ui/exporting.h"
+#include "ui/timelinerows.h"
 #include "ui/windowfixture.h"
 
 #include <QComboBox>
@@ -127,17 +128,18 @@ void WindowAlertsTest::aLockInTroubleIsToldQuietly()
     QVERIFY(!notices()); // nothing opens by itself
     showAlerts();
     QTRY_VERIFY(notices()->isVisible());
-    QCOMPARE(notices()->topLevelItemCount(), 1);
-    QCOMPARE(notices()->topLevelItem(0)->text(0), QStringLiteral("Critical alert"));
-    QCOMPARE(notices()->topLevelItem(0)->text(1), QStringLiteral("lock:payments"));
-    QCOMPARE(notices()->topLevelItem(0)->text(4), QStringLiteral("Ongoing · alert firing"));
+    QCOMPARE(findingRows(notices()).size(), 1);
+    const auto row = [this] { return timelineRowText(findingRows(notices()).value(0)); };
+    QCOMPARE(
+        row(), QStringLiteral("Critical alert: The alert rule “paid-twice” matches lock:payments. (alert firing)"));
     part<QToolButton>("showLocks")->click();
     QCOMPARE(m_fixture->window.view()->currentLock(), id);
     QVERIFY(m_fixture->window.view()->isVisible());
     showAlerts();
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(4), QStringLiteral("Ended"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        row(), QStringLiteral("Critical alert: The alert rule “paid-twice” matched lock:payments."), patience);
 }
 
 void WindowAlertsTest::aStuckLockIsNeverAnAllClear()
@@ -215,7 +217,7 @@ void WindowAlertsTest::aSilenceHasAnEndAndAReason()
     QCOMPARE(list->topLevelItemCount(), 1);
     QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("planned work"));
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(4), QStringLiteral("Ongoing · silenced"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(timelineRowText(findingRows(notices()).value(0)).endsWith(u"(silenced)"), patience);
     list->setCurrentItem(list->topLevelItem(0));
     part<QPushButton>("endSilence")->click();
     QCOMPARE(list->topLevelItemCount(), 0);

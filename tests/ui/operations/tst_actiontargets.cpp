@@ -136,8 +136,8 @@ void ActionTargetsTest::anIncidentDoesNotReleaseTheOtherLocksOfItsAlert()
     QTRY_COMPARE_WITH_TIMEOUT(card->card().count, u"3 locks"_s, releasePatience);
     page->setRecording(recording, true);
     const auto* incidents = m_live->part<QTreeWidget>("incidents");
-    QTRY_VERIFY_WITH_TIMEOUT(incidents->currentItem()->text(1) == u"lock:job:2", releasePatience);
-    QVERIFY(incidents->currentItem()->text(4).contains(u"alert"));
+    QTRY_VERIFY_WITH_TIMEOUT(incidents->currentItem()->text(2).contains(u"lock:job:2"), releasePatience);
+    QVERIFY(incidents->currentItem()->text(2).contains(u"(alert"));
     QVERIFY(!visibleText(*page).contains(u"command"));
 
     LockActionBar::selectedIn(*page)->findChild<QToolButton*>(u"releaseLocks"_s)->click();

@@ -9,6 +9,7 @@
 #include "doctor/doctorpage.h"
 #include "doctor/findingcard.h"
 #include "incidents/incidentspage.h"
+#include "incidents/timelinekeeper.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
@@ -317,7 +318,8 @@ void LivePagesTest::pagesFitASmallWindow()
 
     AlertWatch& alerts = m_live->part<AlertControl>()->watch();
     QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
-    IncidentsPage panel({}, session(), m_live->settings, *m_live->part<AlertControl>(), nullptr);
+    IncidentsPage panel(
+        {}, session(), m_live->settings, *m_live->part<AlertControl>(), *m_live->part<TimelineKeeper>(), nullptr);
     AlertRulesDialog rules(alerts);
     HoldsPanel history({});
     history.setFile(m_live->window->past()->keeper().file(), false);

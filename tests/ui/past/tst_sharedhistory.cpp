@@ -15,6 +15,7 @@
 #include "trends/groupmetricsmodel.h"
 #include "ui/onscreen.h"
 #include "ui/tabinshell.h"
+#include "ui/timelinerows.h"
 
 #include <QLabel>
 #include <QTest>
@@ -130,14 +131,14 @@ void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
     TRY_VERIFY_PATIENTLY(
         hasReadIncident() && story().contains(u"lock:billing") && story().contains(u"The alert “billing” fired."));
 
-    QCOMPARE(page->findChild<QTreeWidget*>(u"incidents"_s)->topLevelItemCount(), 1); // with all of its alerts
+    QCOMPARE(findingRows(page->findChild<QTreeWidget*>(u"incidents"_s)).size(), 1); // with all of its alerts
 
     QCOMPARE(colleague(u"alerts silence lock:* --for 1h --reason migration"_s).status, 0);
     TRY_VERIFY_PATIENTLY(alerts.silences().value(0).reason == u"migration" && alerts.firingCount() == 0);
 
     QCOMPARE(colleague(u"force-release lock:billing --any-token --yes --reason INC-7"_s).status, 0);
     TRY_VERIFY_PATIENTLY(story().contains(u"Reason: INC-7") && story().contains(u"The incident ended."));
-    TRY_VERIFY_PATIENTLY(page->findChild<QTreeWidget*>(u"incidents"_s)->topLevelItemCount() == 1);
+    TRY_VERIFY_PATIENTLY(findingRows(page->findChild<QTreeWidget*>(u"incidents"_s)).size() == 1);
     keepPicture(host.shell, u"recorder-announcement"_s);
     QVERIFY(host.window.past()->keeper().isShared());
     recorder->terminate();

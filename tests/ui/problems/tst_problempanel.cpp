@@ -448,7 +448,7 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QVERIFY(!namesIn(*alerts).contains(u"lockscope-cli"));
     auto* notices = alerts->findChild<QTreeWidget*>(u"incidents"_s);
     const auto select = [notices](const QString& cause) {
-        notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 0).value(0));
+        notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 1).value(0));
         return notices->currentItem() != nullptr;
     };
     QTRY_VERIFY_WITH_TIMEOUT(select(u"Deadlock"_s), incidentPatience);

@@ -3,6 +3,7 @@
 #include "ui/listrows.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
+#include "ui/timelinerows.h"
 
 #include <QTreeWidget>
 
@@ -35,7 +36,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     QVERIFY(live.settle());
     QVERIFY2(linesText().contains(lead), qPrintable(linesText()));
     live.action(ActionId::ShowIncidents)->trigger();
-    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(0), u"Worth checking"_s);
+    QCOMPARE(timelineRowsWith(live.part<QTreeWidget>("incidents"), u"Expired: lock:export expired"_s).size(), 1);
 }
 
 void WindowMemoryTest::droppedLocksAreAProblem()
@@ -50,8 +51,8 @@ void WindowMemoryTest::droppedLocksAreAProblem()
     live.action(ActionId::ShowIncidents)->trigger();
     const auto* list = live.part<QTreeWidget>("incidents");
     QTRY_VERIFY_WITH_TIMEOUT(live.part<QWidget>("visitIncident")->isVisible(), LiveWindow::patienceMs);
-    QCOMPARE(list->findItems(u"Lost"_s, Qt::MatchExactly, 0).size(), 1);
-    QCOMPARE(list->findItems(u"Lost"_s, Qt::MatchExactly, 0).constFirst()->text(1), u"lock:export"_s);
+    QCOMPARE(findingRows(list).size(), 1);
+    QCOMPARE(timelineRowsWith(list, u"Flush: lock:export – lost in a flush."_s).size(), 1);
     keepPicture(live.host->shell, u"problems-lost"_s);
 }
 

@@ -166,7 +166,10 @@ void FrameTest::theCountEqualsTheColoredRows()
         qPrintable(spokenProblems(*live.window)), framePatience);
     QVERIFY(live.settle());
     QCOMPARE(coloredRowsOf(*live.window), live.window->summary().tally.problems);
-    QVERIFY2(findLine(*live.window, [](const ProblemLine& line) { return line.rank == AnswerRank::Past; }),
+    QVERIFY2(!findLine(*live.window,
+                 [](const ProblemLine& line) {
+                     return !line.isOutdated && line.row.problem && line.row.problem->hasEnded();
+                 }),
         qPrintable(spokenProblems(*live.window)));
     keepLaidOutPicture(live.host->shell, u"frame-restarted"_s);
 }

@@ -16,11 +16,13 @@
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
+#include "ui/timelinerows.h"
 
 #include <QElapsedTimer>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLineEdit>
+#include <QMenu>
 #include <QToolButton>
 #include <QTreeWidget>
 #include <QUuid>
@@ -235,13 +237,13 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("incidents"), patience);
     auto* list = m_fixture->visible<QTreeWidget>("incidents");
-    const auto released = [list] { return list->findItems(u"force"_s, Qt::MatchContains, 4).value(0); };
+    const auto released = [list] { return timelineRowsWith(list, u"The hold was force-released."_s).value(0); };
     QTRY_VERIFY_WITH_TIMEOUT(released(), patience);
-    QCOMPARE(released()->foreground(1).color(), currentColors().muted);
-    QVERIFY(list->topLevelItem(0)->text(4).startsWith(u"Ongoing"));
+    QCOMPARE(released()->foreground(1).color(), currentColors().text);
+    QCOMPARE(list->topLevelItem(0)->text(IncidentTime), u"Now"_s);
     // The last lock of the stopped workers may be a current problem too.
-    const QTreeWidgetItem* current = list->findItems(u"lock:import"_s, Qt::MatchExactly, 1).value(0);
-    QVERIFY(current && current->text(0) == u"Possibly blocking" && current->text(4).startsWith(u"Ongoing"));
+    const IncidentItem* current = timelineRowsWith(list, u"Possibly blocking: lock:import "_s).value(0);
+    QVERIFY(current && current->entry().isCurrent());
 
     // The watch reports the end of the incident before the page has read the action from the audit log.
     list->setCurrentItem(released());
@@ -251,7 +253,8 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     keepPicture(*m_fixture->shell, u"incidents"_s);
 
     QFile file(m_fixture->folder.filePath(u"incident.json"_s));
-    QVERIFY(m_fixture->click("exportRecordedIncident"));
+    Q_EMIT m_tab->findChild<QMenu*>(u"timelineExport"_s)->aboutToShow();
+    m_tab->findChild<QAction*>(u"exportRecordedIncident"_s)->trigger();
     auto* chooser = m_fixture->shell->findChildren<QFileDialog*>().constLast();
     Q_EMIT chooser->fileSelected(file.fileName());
     chooser->close();

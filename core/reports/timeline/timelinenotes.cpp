@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/timeline/timelinenotes.h"
+
+#include "assessment/results/leadtext.h"
+#include "assessment/results/sameproblem.h"
+#include "assessment/thresholds.h"
+#include "problemlines/problemcells.h"
+#include "reports/diagnosisreport.h"
+#include "trends/activitytext.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lockscope {
+
+namespace {
+
+/// Of each kind, beside the leads of the latest report.
+constexpr qsizetype mostTimelineNotes = 500;
+/// A doubt about a hold that is gone within this time was only the wait for its next sign of life.
+constexpr qint64 shortestKeptLeadMs = 15'000;
+
+template <typename Note> void dropOldestNotes(QList<Note>& notes)
+{
+    if (notes.size() > mostTimelineNotes)
+        notes.remove(0, notes.size() - mostTimelineNotes);
+}
+
+bool areLeadsOfOneGroup(const NotedLead& one, const NotedLead& other)
+{
+    return one.group.database == other.group.database && one.group.glob == other.group.glob;
+}
+
+/// `atMs` is 0 if the report does not date the lead.
+NotedLead notedLeadOf(const GroupSummary& group, const ProblemReport& report)
+{
+    using enum LeadCause;
+    const Lead& lead = group.lead;
+    const LeadText text = leadText(group, report);
+    NotedLead noted { .group = group, .subject = text.subject, .facts = text.facts, .isListed = true };
+
+    if (const Problem* remark = lead.cause == Remark ? remarkOf(report, group) : nullptr) {
+        noted.isEvent = remark->hasEnded();
+        noted.atMs = remark->hasEnded() ? remark->endedAtMs : remark->startedAtMs;
+    } else if (isAboutOpenHolds(lead.cause) || lead.cause == JobMissing) {
+        noted.atMs = report.takenAtMs - lead.durationMs;
+    } else {
+        noted.isEvent = isAboutPastEvents(lead.cause) || lead.cause == JobFailed || lead.cause == JobRepeated;
+        noted.atMs = lead.lastMs != 0 ? lead.lastMs : lead.diagnosedMs;
+    }
+    return noted;
+}
+
+/// Tells a holder that died from work that outlasts its TTL, and how long the lock then stayed free.
+void addExpiryFacts(NotedLead& lead, const NotedLead& earlier, const LockAccount& account, qint64 nowMs)
+{
+    const LockAccount::Totals* totals = account.totalsOf(lead.group.database, lead.group.keys.value(0));
+    if (lead.group.lead.cause != LeadCause::Expiries || !totals || totals->lapses.lastMs != lead.atMs)
+        return;
+
+    lead.wasRenewed = totals->lapses.wasRenewed && totals->lapses.count == 1;
+    const bool wasFollowed = earlier.atMs == lead.atMs ? earlier.isListed : nowMs - lead.atMs <= 3000;
+    if (earlier.atMs == lead.atMs && earlier.acquiredAgainMs != 0)
+        lead.acquiredAgainMs = earlier.acquiredAgainMs;
+    else if (wasFollowed && !totals->hasOtherKeys && totals->lastAcquiredMs >= lead.atMs)
+        lead.acquiredAgainMs = totals->lastAcquiredMs;
+}
+
+QStringList recentSlowdownSentences(QList<NotedSlowdown> slowdowns, qint64 nowMs)
+{
+    std::stable_sort(slowdowns.begin(), slowdowns.end(),
+        [](const NotedSlowdown& a, const NotedSlowdown& b) { return a.slowdown.untilMs > b.slowdown.untilMs; });
+
+    const ActivityTable table;
+    QStringList sentences;
+    for (const NotedSlowdown& noted : std::as_const(slowdowns)) {
+        const ActivityRow row { .group = noted.group, .slowdown = noted.slowdown };
+        if (!noted.isSpell && nowMs - noted.slowdown.untilMs <= threshold::mistakeLifetime.count())
+            sentences += ActivityRowText(table, row).slowdownSentence();
+    }
+    return sentences;
+}
+
+} // namespace
+
+bool NotedSlowdown::overlaps(const NotedSlowdown& other) const
+{
+    // A spell ends only when its slow holds have left the live ones.
+    const qint64 slackMs = isSpell != other.isSpell ? liveHoldsMs : 0;
+    return group.place == other.group.place && slowdown.fromMs <= other.slowdown.untilMs + slackMs
+        && other.slowdown.fromMs <= slowdown.untilMs + slackMs;
+}
+
+void TimelineNotes::take(const LockDelta& delta, const EvidenceMoment& now)
+{
+    m_server.take(delta.status, now);
+    for (const LockEvent& event : delta.events) {
+        if (event.kind == LockEventKind::Gap)
+            m_server.takeGap(event.sinceMs, event.atMs);
+    }
+    m_announcements += delta.announcements.received;
+    dropOldestNotes(m_announcements);
+}
+
+/// Removes the note that `lead` continues, and returns it. Its times are 0 if there is none.
+NotedLead TimelineNotes::takeEarlierLead(const NotedLead& lead, qint64 nowMs)
+{
+    for (qsizetype i = m_leads.size() - 1; i >= 0; --i) {
+        const NotedLead& known = m_leads.at(i);
+        const bool continues = lead.isEvent ? known.group.lead.cause == lead.group.lead.cause
+                                            : known.isListed || nowMs - known.listedUntilMs <= problemGraceMs;
+        if (known.isEvent == lead.isEvent && continues && areLeadsOfOneGroup(known, lead))
+            return m_leads.takeAt(i);
+    }
+    return {};
+}
+
+void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& account, qint64 nowMs)
+{
+    QList<NotedLead> listed;
+    for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& group : leads) {
+        NotedLead lead = notedLeadOf(group, report);
+        const NotedLead earlier = takeEarlierLead(lead, nowMs);
+        const bool isSameState = !lead.isEvent && earlier.group.lead.cause == group.lead.cause;
+        if (earlier.atMs != 0 && (isSameState || lead.atMs == 0))
+            lead.atMs = earlier.atMs;
+        lead.atMs = lead.atMs != 0 ? lead.atMs : nowMs;
+        lead.listedFromMs = earlier.listedFromMs != 0 ? earlier.listedFromMs : nowMs;
+        lead.listedUntilMs = nowMs;
+        addExpiryFacts(lead, earlier, account, nowMs);
+        listed += lead;
+    }
+
+    // A hold whose renewal was overdue, and which has now expired, is one event.
+    m_leads.removeIf([&listed](const NotedLead& gone) {
+        const auto isItsEnd = [&gone](const NotedLead& lead) {
+            return lead.isEvent && lead.atMs >= gone.listedFromMs && areLeadsOfOneGroup(lead, gone);
+        };
+        const bool wasBrief = gone.listedUntilMs - gone.listedFromMs < shortestKeptLeadMs;
+        return gone.isListed && !gone.isEvent && (wasBrief || std::ranges::any_of(std::as_const(listed), isItsEnd));
+    });
+    for (NotedLead& gone : m_leads)
+        gone.isListed = false;
+    dropOldestNotes(m_leads);
+    m_leads += listed;
+}
+
+void TimelineNotes::noteSlowdown(NotedSlowdown noted)
+{
+    const auto saysMore = [&noted](const NotedSlowdown& known) { return !known.isSpell && known.overlaps(noted); };
+    if (noted.isSpell && std::ranges::any_of(std::as_const(m_slowdowns), saysMore))
+        return;
+
+    noted.group.slowdowns.clear();
+    m_slowdowns.removeIf([&noted](const NotedSlowdown& known) { return known.overlaps(noted); });
+    m_slowdowns += noted;
+}
+
+void TimelineNotes::followSlowdowns(const LockTrends& trends, qint64 nowMs)
+{
+    for (const ActivityLog::Entry& entry : trends.log(ActivityPeriod::TwoMinutes).entries()) {
+        for (const Slowdown& slowdown : entry.group.slowdowns) {
+            if (entry.group.role == LockRole::Mutex)
+                noteSlowdown({ entry.group, slowdown });
+        }
+    }
+
+    for (const GroupTrend& trend : trends.groups()) {
+        const SlowSpell& spell = trend.slow;
+        if (spell.fromMs == 0 || trend.holds.hasLeader)
+            continue;
+        const Slowdown slowdown { .fromMs = spell.fromMs,
+            .untilMs = spell.isOngoing() ? nowMs : spell.endedMs,
+            .usualMs = std::max<qint64>(spell.usualMs, 1),
+            .slowMs = spell.slowMs,
+            .isOngoing = spell.isOngoing() };
+        noteSlowdown({ { trend.place, trend.firstKey, trend.hasOtherKeys }, slowdown, true });
+    }
+    dropOldestNotes(m_slowdowns);
+}
+
+NotedDiagnosis TimelineNotes::addDiagnosis(Incident incident, qint64 fromMs, qint64 untilMs)
+{
+    incident.slowdowns = recentSlowdownSentences(m_slowdowns, untilMs);
+    const ProblemReport& report = incident.diagnosis;
+    NotedDiagnosis noted { .fromMs = fromMs,
+        .untilMs = untilMs,
+        .headline = incidentFirstLine(incident),
+        .hasCurrentProblems = report.counts().current > 0,
+        .isAllClear = answerOf(report) == Answer::Working && report.coverage.isComplete() };
+
+    const CardContext context { .now = report.takenAt, .report = &report, .isForWindow = true };
+    for (const Problem& problem : report.problems) {
+        if (problem.severity == TraceSeverity::Info)
+            continue;
+        noted.problems += problemSentence(problem, context);
+        noted.keys += problem.keys.mid(0, 2);
+    }
+    for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads) {
+        noted.leads += leadSentence(lead, report);
+        noted.keys += lead.keys.mid(0, 1);
+    }
+
+    m_diagnoses += noted;
+    dropOldestNotes(m_diagnoses);
+    return noted;
+}
+
+} // namespace lockscope
