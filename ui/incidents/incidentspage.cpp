@@ -310,8 +310,9 @@ void IncidentsPage::resizeEvent(QResizeEvent*)
     m_splitter->setSizes({ (isNarrow ? height() : width()) - cardSize, cardSize });
 }
 
-void IncidentsPage::showRead(const Status& status)
+void IncidentsPage::showRead()
 {
+    const Status& status = m_reader->status();
     if (!status)
         m_message->showError(status.error());
     else if (!m_isRecorded)

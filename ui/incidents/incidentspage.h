@@ -63,7 +63,7 @@ private:
     [[nodiscard]] QWidget* buildListPane();
     [[nodiscard]] QWidget* buildDetails(AlertControl& alerts);
     [[nodiscard]] TimelineExport* buildExport();
-    void showRead(const Status& status);
+    void showRead();
     void showList();
     void placeRows();
     void fitColumns();

@@ -90,7 +90,8 @@ void TimelineReader::takeFiles(const FileJob& job)
     TimelinePast past = job.past;
     past.recorded = m_timeline.past().recorded;
     m_timeline.setPast(past);
-    Q_EMIT incidentsRead(job.status);
+    m_status = job.status;
+    Q_EMIT incidentsRead();
 
     const auto took = std::chrono::duration_cast<Milliseconds>(steadyNow() - job.startedAt);
     m_next.start(std::max(incidentReloadPause, took * restAfterIncidentRead));

@@ -25,9 +25,10 @@ public:
     void setRecording(const QString& file, const QList<ConnectionSpec>& specs);
     void readRecordingAgain();
     void setActive(bool isActive); ///< it reads only while it is
+    [[nodiscard]] const Status& status() const { return m_status; } ///< of the latest incidentsRead()
 
 Q_SIGNALS:
-    void incidentsRead(const lockscope::Status& status);
+    void incidentsRead();
     void recordingRead();
 
 private:
@@ -59,6 +60,7 @@ private:
     QList<ConnectionSpec> m_specs;
     NewestJob<FileJob> m_files;
     NewestJob<RecordingJob> m_recorded;
+    Status m_status;
     QTimer m_next;
     qint64 m_startedMs = 0; // of the watch for which it reads
     bool m_isRecordingDue = true;
