@@ -449,6 +449,8 @@ void addOmissions(Incident& incident, const WatchStatus& status)
         incident.possibleLocks = likeliestPossibleLocks(status.possibleSample, {}, incident.diagnosis.takenAt);
 }
 
+QString incidentFirstLine(const Incident& incident) { return incidentHeadline(incident, true); }
+
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
     const ProblemReport& diagnosis = incident.diagnosis;

@@ -19,6 +19,7 @@ namespace lockscope {
 {
     target.isTraceRefused = isTraceRefused(trace);
     target.isOnScreen = true;
+    target.setRecentDiagnoses(trace.completeDiagnoses(), steadyNow());
     return target;
 }
 
