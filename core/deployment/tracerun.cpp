@@ -6,6 +6,7 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/platform/tuning.h"
+#include "base/text/shortkey.h"
 
 #include <QDateTime>
 #include <QLocale>

@@ -23,7 +23,7 @@ ForeignHold unsavedHold(FamilyId family)
 }
 
 /// The undo of an extension is that of `shorten`: it sets the former TTL.
-OldValue ttlBeforeExtension(const LockInspection& seen, const HoldChange& change, Milliseconds newTtl)
+OldValue ttlBeforeExtension(const LockInspection& seen, const ForeignChange& change, Milliseconds newTtl)
 {
     ForceReleaseTarget lock { change.key, seen.family, change.token };
     lock.act = LockAct::Shorten;
@@ -32,7 +32,7 @@ OldValue ttlBeforeExtension(const LockInspection& seen, const HoldChange& change
 }
 
 /// A value that cannot be read prevents the undo, but not the change, because a job may depend on that.
-void saveForeignHold(LockTarget& target, const LockInspection& seen, const HoldChange& change, ForeignHoldHandler done)
+void saveForeignHold(LockTarget& target, const LockInspection& seen, const ForeignChange& change, ForeignHoldHandler done)
 {
     auto identified = [target = QPointer(&target), seen, change, done = std::move(done)](
                           const Result<QList<ServerIdentity>>& servers) mutable {
@@ -68,7 +68,7 @@ bool forbidsOnlyInspection(const Error& error)
 
 } // namespace
 
-void readForeignHold(LockRouter& router, const HoldChange& change, ForeignHoldHandler done)
+void readForeignHold(LockRouter& router, const ForeignChange& change, ForeignHoldHandler done)
 {
     if (isTokenOfLockscope(change.token))
         return done(std::optional<ForeignHold>());

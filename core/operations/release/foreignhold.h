@@ -16,7 +16,7 @@ struct ForeignHold {
 };
 
 /// A release or an extension that is about to be sent.
-struct HoldChange {
+struct ForeignChange {
     QByteArray key;
     QByteArray token;
     LockLocation place {};
@@ -28,6 +28,6 @@ struct HoldChange {
 /// token that Lockscope has generated costs no command. Errors: Cancelled, or the server did not reply to the
 /// inspection; the change itself reports other obstacles. `done` is called exactly once. Engine thread.
 void readForeignHold(
-    LockRouter& router, const HoldChange& change, LockRouter::Handler<std::optional<ForeignHold>> done);
+    LockRouter& router, const ForeignChange& change, LockRouter::Handler<std::optional<ForeignHold>> done);
 
 } // namespace lockscope
