@@ -5,6 +5,7 @@
 #include "lab/programs/scheduleposition.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -12,7 +13,7 @@ namespace {
 
 bool hasRenewal(const ProgramTrace& trace, const ProgramKey& key)
 {
-    return std::ranges::any_of(schedulePositionsOf({ trace }, {}, key), [&key](const SchedulePosition& position) {
+    return std::ranges::any_of(schedulePositionsOf({ trace }, key), [&key](const SchedulePosition& position) {
         const SnapshotKey* const held = position.step().stateBefore(key);
         return position.role == SchedulePosition::Role::Renewal && (!held || held->ttlMs >= 0);
     });
@@ -28,61 +29,37 @@ bool isSignaledBeforeRenewal(const ProgramTrace& trace, const ProgramKey& key)
 Task<> KeyDaemonRun::observe()
 {
     const bool isCutShort = !m_hold.isReleased() && !m_hold.hasExited && m_hold.ttl();
-    if (!isCutShort || !isProgramsOwnKey(m_context.config, m_key))
+    if (!isCutShort || !m_isOwn)
         co_return;
 
     if (!m_context.daemonRuns.contains(m_key)) {
-        co_await record(*m_hold.ttl());
+        const MissableSchedule schedule = [this] { return record(*m_hold.ttl() / (m_hasWatchedWholeTtl ? 2 : 1)); };
+        co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 
         // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
-        const ProgramTrace run = m_context.daemonRuns.value(m_key);
-        m_hasWatchedWholeTtl
-            = isSignaledBeforeRenewal(run, m_key) && *run.signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
+        const ProgramTrace run = longestRun();
+        m_hasWatchedWholeTtl = isSignaledBeforeRenewal(run, m_key)
+            && *run.signaledAt >= ProgramHold::of(run, m_key).acquisition.sentAt() + *m_hold.ttl();
         if (m_hasWatchedWholeTtl)
-            co_await record(*m_hold.ttl() / 2);
+            co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
     }
-    adoptRecordedRun();
+    m_longerHold = ProgramHold::of(longestRun(), m_key);
 }
 
-Task<> KeyDaemonRun::record(Milliseconds renewalTime)
+Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
 {
-    const MissableSchedule schedule = [this, renewalTime] { return tryRun(renewalTime); };
-    co_await repeatMissedRuns(m_checks, ProgramCheck::LateRelease, true, schedule);
-    adoptRecordedRun();
-}
-
-void KeyDaemonRun::adoptRecordedRun()
-{
-    const auto trace = m_context.daemonRuns.constFind(m_key);
-    if (trace != m_context.daemonRuns.cend())
-        m_longerHold = ProgramHold::of(*trace, m_key);
-}
-
-Task<QString> KeyDaemonRun::tryRun(Milliseconds renewalTime)
-{
-    co_await resetProgramServer(m_context);
     ProgramRun run(m_context, m_context.plan);
     run.endWithSignal(programlimits::shutdown);
 
     // One write may only restart a cooldown whose value is a time or a constant.
     int awaitedRenewals = hasSameOwnerName(m_hold.token(), m_twin.token()) ? 2 : 1;
     bool hasAcquired = false;
-    bool isReleased = false;
-    while (!isReleased) {
-        const bool hasStep = co_await run.next();
-        if (!hasStep)
-            break;
-        co_await run.pass();
+    const ProgramRun::StepTest releases = [&](const ProgramStep& step) {
+        const bool setsLease = hasAcquired ? step.changes(m_key) : step.acquires(m_key);
+        if (!setsLease || step.releases(m_key) || run.trace().signaledAt)
+            return setsLease && step.releases(m_key);
 
-        const ProgramStep& step = run.step();
-        const bool isFirstAcquisition = !hasAcquired && step.acquires(m_key);
-        hasAcquired = hasAcquired || isFirstAcquisition;
-        isReleased = hasAcquired && step.releases(m_key);
-        const bool setsLease = isFirstAcquisition || (hasAcquired && step.changes(m_key));
-        if (!setsLease || isReleased || run.trace().signaledAt)
-            continue;
-
-        if (!isFirstAcquisition && step.stateBefore(m_key)->ttlMs >= 0)
+        if (std::exchange(hasAcquired, true) && step.stateBefore(m_key)->ttlMs >= 0)
             --awaitedRenewals;
         if (awaitedRenewals > 0) {
             awaitRenewal(run, renewalTime);
@@ -90,10 +67,10 @@ Task<QString> KeyDaemonRun::tryRun(Milliseconds renewalTime)
             run.continueUntil(SteadyTime::min());
             run.endBy(SteadyTime::max());
         }
-    }
+        return false;
+    };
+    co_await run.finish(releases);
 
-    if (isReleased)
-        run.kill();
     if (!hasAcquired)
         co_return missedRunText(run.trace(), m_context.secrets);
     m_context.daemonRuns.insert(m_key, run.trace());
@@ -115,12 +92,12 @@ void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
 
 bool KeyDaemonRun::isReleaseUnseen() const
 {
-    return !hold().isReleased() && (m_context.daemonRuns.value(m_key).signaledAt || !hold().hasExited);
+    return !hold().isReleased() && (longestRun().signaledAt || !hold().hasExited);
 }
 
 bool KeyDaemonRun::isRenewalUnseen() const
 {
-    return isSignaledBeforeRenewal(m_context.daemonRuns.value(m_key), m_key) && !hasRenewal(m_context.second, m_key);
+    return isSignaledBeforeRenewal(longestRun(), m_key) && !hasRenewal(m_context.second, m_key);
 }
 
 std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
@@ -129,7 +106,7 @@ std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
         return std::nullopt;
 
     const SteadyTime acquiredAt = hold().acquisition.sentAt();
-    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *m_context.daemonRuns.value(m_key).connectedAt;
+    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *longestRun().connectedAt;
     return std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
         + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
 }

@@ -26,11 +26,9 @@ public:
     [[nodiscard]] std::optional<std::chrono::seconds> neededDuration() const;
 
 private:
-    /// The run gets its signal at the latest if it has not renewed the lock for `renewalTime`.
-    Task<> record(Milliseconds renewalTime);
-    void adoptRecordedRun();
-    /// Returns what repeatMissedRuns() expects.
-    Task<QString> tryRun(Milliseconds renewalTime);
+    /// The run gets its signal at the latest if it has not renewed the lock for `renewalTime`. Returns what
+    /// repeatMissedRuns() expects.
+    Task<QString> record(Milliseconds renewalTime);
     void awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const;
 
     std::optional<ProgramHold> m_longerHold;

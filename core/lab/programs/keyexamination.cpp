@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/keyexamination.h"
 
+#include "base/projection.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyschedule.h"
 #include "lab/programs/missedruns.h"
@@ -14,61 +15,45 @@ namespace lockscope {
 
 namespace {
 
-bool isWantedProgramCheck(const QByteArrayList& suspects, ProgramCheck check)
-{
-    return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
-}
-
 /// Whether the run reads the lock's value, but never the TTL that it would need to notice a crash in another way.
 bool readsOnlyValue(const ProgramTrace& run, const ProgramKey& key)
 {
-    const auto sends = [&](const char* one, const char* other) {
-        return std::ranges::any_of(run.steps,
-            [&](const ProgramStep& step) { return step.names(key) && (step.name() == one || step.name() == other); });
-    };
-    return sends("GET", "MGET") && !sends("TTL", "PTTL");
+    const auto names = mapTo<QSet<QByteArray>>(run.stepsOn(key), &ProgramStep::name);
+    return (names.contains("GET") || names.contains("MGET")) && !names.contains("TTL") && !names.contains("PTTL");
 }
 
 } // namespace
 
-KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin)
-    : m_context(context)
-    , m_hold(hold)
-    , m_twin(twin)
-    , m_key(hold.key)
-    , m_work(context.first, context.second, hold.key)
-    , m_plan(planRuns())
-    , m_checks(hold.key.name, hold.ttl())
-    , m_shared { context, hold, twin, m_work, m_plan, m_checks }
-    , m_exclusion(m_shared)
-    , m_daemonRun(m_shared)
-{
-}
-
-ProgramPlan KeyExamination::planRuns() const
+ProgramPlan KeyExamination::planRuns(
+    const ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramWork& work)
 {
     // The pace counts from the arrival of the attempt, and the evidence from the moment that it is passed on.
     constexpr Milliseconds placementTime { 500 };
-    const auto precedesAnswer = [this](const ProgramTrace& trace) {
-        const ProgramHold hold = ProgramHold::of(trace, m_key);
-        return hold.acquisition.sentAt() + hold.activeTime(m_twin) < trace.triggerEndedAt;
+    const auto precedesAnswer = [&](const ProgramTrace& trace) {
+        const ProgramHold own = ProgramHold::of(trace, hold.key);
+        return own.acquisition.sentAt() + own.activeTime(twin) < trace.triggerEndedAt;
     };
-    const auto active = std::max({ m_hold.activeTime(m_twin), m_twin.activeTime(m_hold), m_work.delay() });
+    const auto active = std::max({ hold.activeTime(twin), twin.activeTime(hold), work.delay() });
 
-    ProgramPlan plan = m_context.plan;
-    plan.hasWork = m_work.isKnown();
-    plan.attempt = m_hold.attemptShape();
-    plan.usualShapes = m_hold.shapesOfRun;
+    ProgramPlan plan = context.plan;
+    plan.hasWork = work.isKnown();
+    plan.attempt = hold.attemptShape();
+    plan.usualShapes = hold.shapesOfRun;
     plan.needed = timeToProveSkipping(active) + placementTime;
-    plan.exitsUnaided = m_hold.hasExited;
-    plan.isSynchronous = m_work.precedesAnswer() && precedesAnswer(m_context.first) && precedesAnswer(m_context.second);
+    plan.exitsUnaided = hold.hasExited;
+    plan.isSynchronous = work.precedesAnswer() && precedesAnswer(context.first) && precedesAnswer(context.second);
     return plan;
 }
 
 Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
 {
+    const auto isWanted = [&suspects](ProgramCheck check) {
+        return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
+    };
     co_await m_exclusion.checkExclusion();
-    noteSharedOwner();
+    const QString advice = sharedOwnerText(m_key, m_context.config);
+    if (m_isOwn && m_exclusion.mayShareOwner() && m_checks.adviseIfUndecided(ProgramCheck::Exclusion, advice))
+        m_ownerAdvice = advice;
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
     const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
@@ -77,11 +62,12 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
 
     co_await m_daemonRun.observe();
     noteRejections();
-    ScheduleVerdict verdict(m_shared, m_exclusion, m_daemonRun.hold());
-    verdict.judgeFirstAttempt();
-    if (isWantedProgramCheck(suspects, ProgramCheck::InterruptedAcquire))
-        co_await checkCrash();
-    co_await runSchedule(verdict, positions, !suspects.isEmpty());
+    ScheduleVerdict(*this, m_exclusion, m_daemonRun.hold()).judgeFirstAttempt();
+    checkLease();
+    const MissableSchedule crash = [this] { return crashBeforeTtl(); };
+    if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
+        co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, crash);
+    co_await runSchedule(positions, !suspects.isEmpty());
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
@@ -91,7 +77,7 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
         }
         m_context.otherServers.setMayHaveQuorum(m_key.name, false);
     }
-    if (isWantedProgramCheck(suspects, ProgramCheck::AcquireError))
+    if (isWanted(ProgramCheck::AcquireError))
         co_await checkOutages();
 
     // These two passes rest on a missing line.
@@ -104,20 +90,21 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
     }
 }
 
-Task<> KeyExamination::runSchedule(ScheduleVerdict& verdict, SchedulePositions positions, bool isConfirmation)
+Task<> KeyExamination::runSchedule(SchedulePositions positions, bool isConfirmation)
 {
-    KeySchedule schedule(m_shared, m_exclusion);
+    KeySchedule schedule(*this, m_exclusion);
     if (!isConfirmation)
         positions = co_await schedule.findPositions();
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
-    m_failedPositions = verdict.judge(outcomes);
+    m_failedPositions = ScheduleVerdict(*this, m_exclusion, m_daemonRun.hold()).judge(outcomes);
     noteUnseenWrites();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
-    if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited))
+    if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))
         noteWaiter(m_exclusion.rival(), refusal.attempt);
     for (const ScheduleOutcome& outcome : outcomes) {
-        if (outcome.position.role == SchedulePosition::Role::Attempt && m_hold.hasExited && !outcome.harm)
+        const bool isAttempt = outcome.position.role == SchedulePosition::Role::Attempt;
+        if (isAttempt && !outcome.harm && (m_hold.hasExited || outcome.isWaiting))
             noteWaiter(outcome.trace, outcome.metStep());
     }
 }
@@ -186,168 +173,145 @@ std::optional<ProgramLock> KeyExamination::lock() const
     return found;
 }
 
-void KeyExamination::noteSharedOwner()
-{
-    if (!m_exclusion.mayShareOwner() || !isProgramsOwnKey(m_context.config, m_key))
-        return;
-
-    const QString advice = sharedOwnerText(m_key, m_context.config);
-    if (m_checks.adviseIfUndecided(ProgramCheck::Exclusion, advice))
-        m_ownerAdvice = advice;
-}
-
 void KeyExamination::noteRejections()
 {
     const QString& server = m_context.sandbox.version();
     if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(m_exclusion.rival(), m_key))
         m_checks.block(ProgramCheck::RefusedAttempt, rejection->text(m_exclusion.rival(), server, m_context.secrets));
 
-    const ProgramTrace longest = m_context.daemonRuns.value(m_key, m_context.first);
-    const QList<ProgramRejection> rejections = ProgramRejection::allOf(longest);
-    for (const ProgramRejection& rejection : rejections) {
-        if (rejection.key != m_key || rejection.purpose == ProgramRejection::Purpose::Acquisition)
-            continue;
-        const bool isRenewal = rejection.purpose == ProgramRejection::Purpose::Renewal;
-        m_checks.block(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
-            rejection.text(longest, server, m_context.secrets));
+    const ProgramTrace longest = longestRun();
+    for (const QList<ProgramRejection> all = ProgramRejection::allOf(longest);
+         const ProgramRejection& rejection : all) {
+        const bool isRenewal = !rejection.step.mayRenew.isEmpty() && rejection.step.mayDelete.isEmpty();
+        if (rejection.key == m_key && !rejection.isAttempt)
+            m_checks.block(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
+                rejection.text(longest, server, m_context.secrets));
     }
 }
 
-Task<> KeyExamination::checkCrash()
+// What became of the lock between the commands on it, in every hold.
+void KeyExamination::checkLease()
 {
-    const QString fix = explainMistake(Mistake::TtlSetSeparately, QString()).fix;
-    const bool getsTtlAtRelease = m_hold.isReleasedByNewExpiry && m_hold.steps.last().stateAfter(m_key)->ttlMs >= 0;
-    if (!m_hold.ttl() && !getsTtlAtRelease) {
+    const ProgramTrace run = longestRun();
+    const ProgramSteps steps = run.stepsOn(m_key);
+    bool lacksTtl = !m_hold.getsTtl();
+    bool hasExpired = false;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        const SnapshotKey* const held = steps[i].stateAfter(m_key);
+        const ProgramStep* const next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
+        if (!held || (!next && !run.left.contains(m_key)))
+            continue;
+
+        const KeySnapshot written { { *held }, steps[i].after.requestedAt, steps[i].after.receivedAt };
+        const LockHarm change = written.harmIn(next ? next->before : run.left[m_key]);
+        const bool isUsedLater = next && !next->stateBefore(m_key) && next->shape != m_hold.attemptShape();
+        const SteadyTime expiry = written.receivedAt + Milliseconds(held->ttlMs);
+        lacksTtl = lacksTtl || (held->ttlMs < 0 && m_hold.token().ttlMs >= 0);
+        if (change == LockHarm::Unknown)
+            hasExpired
+                = hasExpired || isUsedLater || m_work.appearsIn(run, expiry, next ? next->sentAt() : run.endedAt);
+        else if (change != LockHarm::None)
+            m_checks.block(ProgramCheck::LateRelease,
+                StressText::tr("A command that does not name %1 as its key changed that lock, so the lab cannot test "
+                               "the command. Pass the lock to each script in KEYS.")
+                    .arg(m_checks.keyText()));
+    }
+
+    if (lacksTtl)
         m_checks.remark(ProgramCheck::Ttl, StressText::tr("The lock has no TTL"),
             StressText::tr(
                 "Redis never expires this key. After a crash, it blocks other runs unless the program replaces it."),
-            fix);
-        co_return;
-    }
-    if (m_hold.hasOutlivedTtl && m_twin.hasOutlivedTtl)
+            explainMistake(Mistake::TtlSetSeparately, QString()).fix);
+    else if (hasExpired)
         m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work takes longer than the TTL"),
             StressText::tr("The lock expired before the program released or renewed it."),
             StressText::tr("Raise the TTL, or renew the lock."));
-    if (m_hold.token().ttlMs >= 0) {
+    else if (m_hold.token().ttlMs >= 0)
         m_checks.pass(ProgramCheck::Ttl);
-        co_return;
-    }
-
-    const MissableSchedule schedule = [this] { return crashBeforeTtl(); };
-    co_await repeatMissedRuns(
-        m_checks, ProgramCheck::InterruptedAcquire, isProgramsOwnKey(m_context.config, m_key), schedule);
 }
 
 Task<QString> KeyExamination::crashBeforeTtl()
 {
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
-    co_await resetProgramServer(m_context);
     ProgramRun crashed(m_context, m_plan);
-    const bool isHeld = co_await crashed.killWhenHolding(m_key);
+    const ProgramRun::StepTest acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
+    const bool isHeld = co_await crashed.finish(acquires);
     if (!isHeld)
         co_return missedRunText(crashed.trace(), m_context.secrets);
 
-    co_await m_context.sandbox.skipTime();
     ProgramRun successor(m_context, m_plan);
+    co_await successor.start(ProgramRun::Leftovers::Kept);
     co_await successor.finish();
 
-    const ProgramSteps& steps = successor.trace().steps;
-    const auto attempt = std::ranges::find_if(steps, [this](const ProgramStep& step) { return step.names(m_key); });
-    const QByteArrayList names(1, m_key.name);
-    const KeySnapshot left = co_await m_context.sandbox.read(m_key.database, names);
-    if (attempt == steps.end()) {
-        if (!isLockedOut(successor.trace(), m_context.first, m_key))
-            co_return missedRunText(successor.trace(), m_context.secrets);
+    const ProgramSteps steps = successor.trace().stepsOn(m_key);
+    const KeySnapshot left = co_await m_context.sandbox.read(m_key);
+    QString miss;
+    if (steps.isEmpty() && !isLockedOut(successor.trace(), m_context.first, m_key))
+        miss = missedRunText(successor.trace(), m_context.secrets);
+    else if (steps.isEmpty())
         m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
-        co_return QString();
-    }
-    if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after)) {
+    else if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after))
         m_checks.pass(check);
-        co_return QString();
-    }
-
-    // A lock that gets its first TTL at the release has no lease that a waiter could outlast.
-    const bool isWaiting = !successor.trace().hasFinished();
-    Takeover takeover = Takeover::Never;
-    if (isWaiting && !m_hold.ttl())
-        takeover = Takeover::Possible;
-    else if (isWaiting || mayHoldTime(left.keys.first()))
-        takeover = co_await provokeTakeover(left.keys.first(), isWaiting);
-
-    if (takeover == Takeover::Missed)
-        co_return StressText::tr("The last run did not reach the lock.");
-    judgeTakeover(takeover, crashed.step(), *attempt);
-    co_return QString();
+    else
+        miss = co_await provokeTakeover(crashed.step(), steps.first(), !successor.trace().hasFinished());
+    co_return miss;
 }
 
 // Many tokens contain a time only to be unique, and most waiters only repeat their attempt.
-Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left, bool isPatient)
-{
-    const QByteArray aged = withMovedTimes(left.parts.value(0), longAgo);
-    const bool canBeAged = left.type == "string" && aged != left.parts.value(0);
-    if (mayHoldTime(left) && !canBeAged)
-        co_return Takeover::Possible;
-
-    co_await m_context.sandbox.skipTime();
-    const ProgramSandbox::ValueChange age = [&aged](const QByteArray&) { return aged; };
-    if (canBeAged)
-        co_await m_context.sandbox.changeValues(m_key, age);
-
-    const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
-    ProgramRun successor(m_context, m_plan);
-    std::optional<SteadyTime> triedAt;
-    for (;;) {
-        const bool hasStep = co_await successor.next();
-        if (!hasStep)
-            break;
-        co_await successor.pass();
-        if (successor.step().changes(m_key)) {
-            successor.kill();
-            co_return Takeover::Possible;
-        }
-
-        if (triedAt || !successor.step().names(m_key))
-            continue;
-        triedAt = successor.step().sentAt();
-        if (isPatient)
-            successor.continueUntil(*triedAt + std::min(timeToProveSkipping(ttl), m_context.budget.takeover));
-    }
-
-    if (!triedAt)
-        co_return Takeover::Missed;
-    if (successor.trace().hasFinished())
-        co_return Takeover::Never;
-
-    // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
-    if (!canBeAged || !readsOnlyValue(successor.trace(), m_key))
-        co_return Takeover::Possible;
-
-    const bool hasHadTime = successor.trace().endedAt > *triedAt + ttl;
-    co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
-}
-
-void KeyExamination::judgeTakeover(Takeover takeover, const ProgramStep& acquisition, const ProgramStep& refusal)
+Task<QString> KeyExamination::provokeTakeover(ProgramStep acquisition, ProgramStep refusal, bool isPatient)
 {
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
-    if (takeover == Takeover::Possible)
-        return m_checks.remark(check, StressText::tr("A crash during the acquisition leaves the lock without a TTL"),
+    const SnapshotKey& left = *acquisition.stateAfter(m_key);
+    const ProgramSandbox::ValueChange age = [](const QByteArray& value) { return withMovedTimes(value, longAgo); };
+    const bool canBeAged = left.type == "string" && age(left.parts.value(0)) != left.parts.value(0);
+
+    // A lock that gets its first TTL at the release has no lease that a waiter could outlast.
+    bool mayTakeOver = (isPatient && !m_hold.ttl()) || (mayHoldTime(left) && !canBeAged);
+    bool hasHadTime = true;
+    if (!mayTakeOver && (isPatient || canBeAged)) {
+        const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
+        ProgramRun successor(m_context, m_plan);
+        co_await m_context.sandbox.changeValues(m_key, age);
+        co_await successor.start(ProgramRun::Leftovers::Kept);
+        const ProgramRun::StepTest meetsLock = [this](const ProgramStep& step) { return step.names(m_key); };
+        const bool isReached = co_await successor.runUpTo(meetsLock);
+        if (!isReached)
+            co_return missedRunText(successor.trace(), m_context.secrets);
+
+        const SteadyTime triedAt = steadyNow();
+        if (isPatient)
+            successor.continueUntil(triedAt + std::min(timeToProveSkipping(ttl), m_context.budget.takeover));
+        const ProgramRun::StepTest changesLock = [this](const ProgramStep& step) { return step.changes(m_key); };
+        mayTakeOver = co_await successor.finish(changesLock);
+
+        // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
+        const ProgramTrace& trace = successor.trace();
+        mayTakeOver = mayTakeOver || (!trace.hasFinished() && !(canBeAged && readsOnlyValue(trace, m_key)));
+        hasHadTime = trace.hasFinished() || trace.endedAt > triedAt + ttl;
+    }
+
+    if (mayTakeOver) {
+        m_checks.remark(check, StressText::tr("A crash during the acquisition leaves the lock without a TTL"),
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
             explainMistake(Mistake::TtlSetSeparately, QString()).fix);
-    if (takeover == Takeover::StillWaiting)
-        return m_checks.block(check,
+    } else if (!hasHadTime) {
+        m_checks.block(check,
             StressText::tr("A crash left %1 without a TTL, and the next run was still waiting for it when the lab "
                            "ended that run. Set the key and its TTL in one command. If the program replaces such a "
                            "lock later, test it with a shorter TTL.")
                 .arg(m_checks.keyText()));
-
-    m_checks.noteAcquisition(programA, acquisition);
-    m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
-    m_checks.noteRefusal(programB, refusal);
-    m_checks.convict(check, Mistake::TtlSetSeparately);
+    } else {
+        m_checks.noteAcquisition(programA, acquisition);
+        m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
+        m_checks.noteRefusal(programB, refusal);
+        m_checks.convict(check, Mistake::TtlSetSeparately);
+    }
+    co_return QString();
 }
 
-// Clients report the two kinds of failure in different ways, and a program may handle only one.
+// Clients report the two kinds of failure in different ways, and a program may handle only one. Each later hold that
+// prints work gets an error reply.
 Task<> KeyExamination::checkOutages()
 {
     if (!m_exclusion.stopsWork() && !isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)) {
@@ -358,12 +322,12 @@ Task<> KeyExamination::checkOutages()
         co_return;
     }
 
+    const bool isFinite = m_hold.hasExited || m_plan.isSynchronous;
     bool hasWorked = false;
-    StepProxy::Failure failure = StepProxy::Failure::LostCommand;
-    const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
-    const MissableSchedule schedule = [this, &failure, &hasWorked] { return checkOutage(failure, hasWorked); };
-    for (int outage = 0; outage < 2 && !hasWorked; ++outage) {
-        failure = outage == 0 ? StepProxy::Failure::LostCommand : StepProxy::Failure::ErrorReply;
+    for (int outage = 0; outage <= (isFinite ? holdsTestedAlike : 1) && !hasWorked; ++outage) {
+        const int holds = std::max(0, outage - 1);
+        if (holds > 0 && !ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, holds))
+            continue;
 
         bool areOthersFree = true;
         if (m_context.otherServers.areSeen())
@@ -374,76 +338,82 @@ Task<> KeyExamination::checkOutages()
             co_return;
         }
 
-        co_await repeatMissedRuns(m_checks, ProgramCheck::AcquireError, isRequired, schedule);
+        const auto failure = outage == 0 ? StepProxy::Failure::LostCommand : StepProxy::Failure::ErrorReply;
+        const MissableSchedule schedule = [&] { return checkOutage(failure, holds, hasWorked); };
+        co_await repeatMissedRuns(*this, ProgramCheck::AcquireError, schedule);
     }
 }
 
 // Other commands still pass, because the work may need them.
-Task<QString> KeyExamination::checkOutage(StepProxy::Failure failure, bool& hasWorked)
+Task<QString> KeyExamination::checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked)
 {
-    co_await resetProgramServer(m_context);
+    const QByteArray shape
+        = earlierHolds == 0 ? m_hold.acquisition.shape : m_context.second.acquisitionsOf(m_key).at(earlierHolds).shape;
     ProgramRun run(m_context, m_plan);
-    std::optional<ProgramStep> attempt;
-    qsizetype stepsBefore = 0;
-    for (;;) {
-        const bool hasStep = co_await run.next();
-        if (!hasStep)
-            break;
-        const ProgramStep& step = run.step();
-        if (!attempt && !step.isQueued && step.shape == m_hold.acquisition.shape) {
-            attempt = step;
-            stepsBefore = run.trace().steps.size();
-        }
+    const ProgramRun::StepTest acquires = [&](const ProgramStep& step) {
+        return !step.isQueued && step.shape == shape && run.trace().acquisitionsOf(m_key).size() >= earlierHolds;
+    };
+    bool hasStep = co_await run.runUpTo(acquires);
+    if (!hasStep)
+        co_return missedRunText(run.trace(), m_context.secrets);
 
-        const bool fails = attempt && !step.isQueued && (step.names(m_key) || step.name() == "PING");
-        if (fails)
+    const ProgramStep attempt = run.step();
+    const ProgramSteps scheduled = m_context.first.steps + longestRun().steps + m_exclusion.rival().steps;
+    const auto verbOf = [this](const ProgramStep& step) { return step.verbOn(m_key); };
+    const auto verbs = mapTo<QSet<QByteArray>>(scheduled, verbOf);
+    while (hasStep) {
+        const ProgramStep& step = run.step();
+        if (step.mayWrite(m_key) && !step.isQueued && !verbs.contains(verbOf(step)) && step.shape != shape)
+            m_checks.block(ProgramCheck::RefusedAttempt,
+                untestedWriteText(m_checks, step) + u' '
+                    + StressText::tr("The program sends it only after an error, when another run may hold %1.")
+                          .arg(m_checks.keyText()));
+        if (!step.isQueued && (step.names(m_key) || step.name() == "PING"))
             run.fail(failure);
         else
             co_await run.pass();
+        hasStep = co_await run.next();
     }
-
-    if (!attempt)
-        co_return missedRunText(run.trace(), m_context.secrets);
-    ProgramTrace outage = run.trace();
-    outage.steps.remove(0, stepsBefore);
-    hasWorked = judgeOutage(failure, *attempt, outage);
+    hasWorked = judgeOutage(failure, earlierHolds, attempt, run.trace());
     co_return QString();
 }
 
-bool KeyExamination::judgeOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramTrace& outage)
+bool KeyExamination::judgeOutage(
+    StepProxy::Failure failure, int earlierHolds, const ProgramStep& attempt, const ProgramTrace& run)
 {
     constexpr ProgramCheck check = ProgramCheck::AcquireError;
-    const ProgramSteps work = isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)
+    ProgramTrace outage = run.sinceRelease(m_key, attempt.sentAt());
+    outage.steps = run.between(attempt.sentAt()).steps;
+    const ProgramSteps work = earlierHolds == 0 && isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)
         ? repetitionOf(m_exclusion.refusal()->work, m_twin, outage.steps)
         : ProgramSteps();
-    const WorkSighting printed = m_exclusion.stopsWork() ? m_work.after(outage, attempt.sentAt()) : WorkSighting();
-    const bool hasWorked = !work.isEmpty() || printed.kind == WorkSighting::Kind::Done;
+    const ProgramWork lines = earlierHolds == 0
+        ? m_work
+        : *ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, earlierHolds);
+    const WorkSighting printed = m_exclusion.stopsWork() ? lines.after(outage, attempt.sentAt()) : WorkSighting();
+    const bool isPrinted = printed.kind == WorkSighting::Kind::Done;
+    if (work.isEmpty() && !isPrinted) {
+        if (printed.kind == WorkSighting::Kind::Absent)
+            m_checks.pass(check);
+        else
+            m_exclusion.noteUnprovenWork(check, printed);
+        return false;
+    }
 
     // The printed work has already been compared with the locks that precede it.
-    const bool hasSpareLock
-        = printed.kind != WorkSighting::Kind::Done && acquiresNewLock(outage, m_context.createdKeys);
-    if (!hasWorked && printed.kind == WorkSighting::Kind::Absent)
-        m_checks.pass(check);
-    else if (!hasWorked)
-        m_exclusion.skipUnprovenWork(check, printed);
-    else if (hasSpareLock)
+    if (!isPrinted && acquiresNewLock(outage, m_context.createdKeys)) {
         m_checks.skip(check, StressText::tr("After an error, the program may have acquired another lock instead."));
-    else
-        convictOfOutage(failure, attempt, work, printed);
-    return hasWorked;
-}
+        return true;
+    }
 
-void KeyExamination::convictOfOutage(
-    StepProxy::Failure failure, const ProgramStep& attempt, const ProgramSteps& work, const WorkSighting& printed)
-{
     m_checks.noteFault(programA,
         failure == StepProxy::Failure::ErrorReply
             ? StressText::tr("The server starts replying to %1 with errors.")
             : StressText::tr("The server becomes unreachable for %1, so PING fails too."));
     m_checks.noteCommands(
         programA, StressText::tr("%1 tries to acquire the lock, and the command fails."), { attempt });
-    if (printed.kind == WorkSighting::Kind::Done)
-        m_exclusion.notePrintedWork(programA, printed);
+    if (isPrinted)
+        m_checks.notePrintedWork(programA, m_context.secrets.shown(printed.line));
     else
         m_checks.noteCommands(programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), work,
             CheckStep::Hold::Begins);
@@ -451,10 +421,10 @@ void KeyExamination::convictOfOutage(
     // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});
     if (m_daemonRun.hold().isReleased() || !m_exclusion.refusal()->harm)
-        m_checks.convict(ProgramCheck::AcquireError, Mistake::ErrorTakenForLock);
+        m_checks.convict(check, Mistake::ErrorTakenForLock);
     else
-        m_checks.remark(
-            ProgramCheck::AcquireError, StressText::tr("The program continues after an error"), text.cause, text.fix);
+        m_checks.remark(check, StressText::tr("The program continues after an error"), text.cause, text.fix);
+    return true;
 }
 
 } // namespace lockscope

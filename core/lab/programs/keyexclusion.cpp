@@ -10,24 +10,18 @@
 
 namespace lockscope {
 
-// An attempt that begins with a key of its own run never recurs.
-bool KeyExclusion::isRequired() const
-{
-    return isProgramsOwnKey(m_context.config, m_key)
-        && (m_isLock || (m_hold.mayBeLock() && m_hold.attemptShape() == m_twin.attemptShape()));
-}
-
 Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
 {
+    // An attempt that begins with a key of its own run never recurs.
+    const bool isRequired = m_isLock || (m_hold.mayBeLock() && m_hold.attemptShape() == m_twin.attemptShape());
     ProgramTrace trace;
     const MissableSchedule schedule = [this, &placements, &trace] { return tryAgainst(placements, trace); };
-    co_await repeatMissedRuns(m_checks, ProgramCheck::Exclusion, isRequired(), schedule);
+    co_await repeatMissedRuns(*this, ProgramCheck::Exclusion, schedule, isRequired);
     co_return trace;
 }
 
 Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trace)
 {
-    co_await resetProgramServer(m_context);
     ProgramRun rival(m_context, m_plan);
     bool isPlaced = false;
     bool hasMetLock = false;
@@ -59,18 +53,6 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
     co_return isPlaced || hasMetLock ? QString() : missedRunText(trace, m_context.secrets);
 }
 
-// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
-// read beforehand would make it skip work like a lock.
-Task<> KeyExclusion::provokeRefusal()
-{
-    m_rival = co_await runAgainst(Placements());
-
-    // A run that missed the holder's deadline or heartbeat in another key may have found the lock stale.
-    if (m_otherHolder.learnCompanions(m_rival))
-        m_rival = co_await runAgainst(Placements());
-    m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
-}
-
 // A program that replaces a value may also do something special if there was none.
 bool KeyExclusion::mayBeSwappedData() const
 {
@@ -78,9 +60,16 @@ bool KeyExclusion::mayBeSwappedData() const
         && !m_hold.hasMarkerValue();
 }
 
+// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
+// read beforehand would make it skip work like a lock.
 Task<> KeyExclusion::checkExclusion()
 {
-    co_await provokeRefusal();
+    m_rival = co_await runAgainst(Placements());
+
+    // A run that missed the holder's deadline or heartbeat in another key may have found the lock stale.
+    if (m_otherHolder.learnCompanions(m_rival))
+        m_rival = co_await runAgainst(Placements());
+    m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
     const bool isAtomic = m_hold.acquisition.isConditional;
     m_isLock = isAtomic && m_refusal && m_refusal->provesLock() && !mayBeSwappedData();
 
@@ -108,14 +97,19 @@ Task<> KeyExclusion::checkExclusion()
     } else {
         judgeExclusionByWrites();
     }
+
+    // A marker, or the lock of another job, rightly lets the work go on.
+    if (!isAbsent && m_isLock && m_work.belongsToKey() && (m_hold.isReleased() || hasLockName(m_key)))
+        m_checks.remark(ProgramCheck::Exclusion, StressText::tr("A refused run prints the work"),
+            StressText::tr("A run that is refused the lock prints \"%1\". That may be harmless, for example if another "
+                           "lock protects the work.")
+                .arg(m_context.secrets.shown(sighting.line)),
+            StressText::tr("Make sure that the program checks the result of the acquisition."));
 }
 
 bool KeyExclusion::mayShareOwner() const
 {
-    const auto readsValue = [this](const ProgramStep& step) {
-        const bool reads = step.mayCompare || step.shape.contains("GET") || step.name() == "HEXISTS";
-        return reads && step.stateBefore(m_key);
-    };
+    const auto readsValue = [this](const ProgramStep& step) { return step.readsValue() && step.stateBefore(m_key); };
     const bool isData = m_refusal && m_refusal->isData;
     const bool namesOwner = !m_hold.hasMarkerValue() && (m_hold.isReleased() || m_hold.ttl() || hasLockName(m_key));
     return !isData && namesOwner && hasSameOwnerName(m_hold.token(), m_twin.token())
@@ -138,14 +132,10 @@ Task<> KeyExclusion::confirmStoppedWork()
 Task<bool> KeyExclusion::stillWorks()
 {
     for (int tries = 0; tries < triesOfMissedRun; ++tries) {
-        co_await resetProgramServer(m_context);
         ProgramRun control(m_context, m_plan);
         co_await control.finish();
         m_hasRunOutOfWork = !m_work.appearsIn(control.trace());
-
-        const bool hasReachedLock
-            = std::ranges::count(control.trace().steps, m_hold.attemptShape(), &ProgramStep::shape) > 0;
-        if (hasReachedLock || !m_hasRunOutOfWork)
+        if (control.trace().find(m_hold.attemptShape()) || !m_hasRunOutOfWork)
             break;
     }
     co_return !m_hasRunOutOfWork;
@@ -153,13 +143,11 @@ Task<bool> KeyExclusion::stillWorks()
 
 Task<bool> KeyExclusion::areOtherServersFree()
 {
-    co_await resetProgramServer(m_context);
     ProgramRun control(m_context, m_plan);
     co_await control.finish();
 
-    const auto isRepeated = [&control](const ProgramStep& write) {
-        return std::ranges::count(control.trace().steps, write.shape, &ProgramStep::shape) > 0;
-    };
+    const auto isRepeated
+        = [&control](const ProgramStep& write) { return control.trace().find(write.shape) != nullptr; };
     co_return m_stopsWork ? m_work.appearsIn(control.trace()) : std::ranges::all_of(m_refusal->work, isRepeated);
 }
 
@@ -236,7 +224,7 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     } else if (m_refusal->hasSkippedWork()) {
         m_checks.pass(check);
     } else {
-        skipUnprovenWork(check, sighting);
+        noteUnprovenWork(check, sighting);
     }
 }
 
@@ -247,8 +235,7 @@ void KeyExclusion::judgeUnreleasedKey(const WorkSighting& sighting)
         "A run that is refused %1 still prints \"%2\". The program was not seen to release this key, so "
         "the lab cannot tell it from a cache. If it is a lock, check the result of the acquisition.")
                                .arg(m_checks.keyText(), m_context.secrets.shown(sighting.line));
-    const bool mayBeLock = m_isLock || hasLockName(m_key);
-    if (mayBeLock && isProgramsOwnKey(m_context.config, m_key))
+    if (m_isLock || hasLockName(m_key))
         m_checks.block(ProgramCheck::Exclusion, reason);
     else
         m_checks.skip(ProgramCheck::Exclusion, reason);
@@ -258,16 +245,13 @@ void KeyExclusion::convictOfWork(const ProgramStep& attempt, const WorkSighting&
 {
     m_checks.noteAcquisition(programA, m_hold.acquisition);
     m_checks.noteRefusal(programB, attempt);
-    notePrintedWork(programB, sighting);
-    m_checks.convict(ProgramCheck::Exclusion, Mistake::IgnoresRefusal);
+    m_checks.notePrintedWork(programB, m_context.secrets.shown(sighting.line));
+    m_checks.convict(ProgramCheck::Exclusion, Mistake::IgnoresRefusal,
+        { StressText::tr("The program does its work although it was refused the lock."),
+            StressText::tr("Check the result of the acquisition. If the lock is taken, wait or give up.") });
 }
 
-void KeyExclusion::notePrintedWork(int client, const WorkSighting& sighting)
-{
-    m_checks.notePrintedWork(client, m_context.secrets.shown(sighting.line));
-}
-
-void KeyExclusion::skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
+void KeyExclusion::noteUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
 {
     if (sighting.lacksExcuse()) {
         m_needsWork = true;
@@ -288,6 +272,14 @@ void KeyExclusion::skipUnprovenWork(ProgramCheck check, const WorkSighting& sigh
             .arg(m_context.secrets.shown(sighting.line)));
 }
 
+void KeyExclusion::noteRepeatedWork()
+{
+    m_checks.remark(ProgramCheck::Exclusion, StressText::tr("A refusal does not stop the program"),
+        StressText::tr("A refused run makes the same writes or prints the same lines as a holder. The program ignores "
+                       "the refusal, or the lock protects something else."),
+        StressText::tr("Make sure that the program checks the result of the acquisition."));
+}
+
 // Retries prove nothing, because the program may give up and work anyway.
 void KeyExclusion::judgeExclusionByWrites()
 {
@@ -304,10 +296,7 @@ void KeyExclusion::judgeExclusionByWrites()
     m_needsWork = m_context.config.work.isEmpty() && !isBrokerMutex(m_key);
     const bool isReleasedLikeLock = m_isLock || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
     if (isReleasedLikeLock && m_refusal->repeatsWrites)
-        m_checks.remark(check, StressText::tr("A refusal does not stop the program's writes"),
-            StressText::tr("A refused run makes the same writes as the holder. The program ignores the refusal, or the "
-                           "lock protects something outside Redis."),
-            StressText::tr("Make sure that the program checks the result of the acquisition."));
+        noteRepeatedWork();
     else if (m_isLock)
         m_checks.skip(check, StressText::tr("The protected work leaves no recognizable trace in Redis."));
     else if (!m_hold.isReleased() && !m_hold.hasExited)

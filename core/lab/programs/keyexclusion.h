@@ -5,9 +5,6 @@
 
 namespace lockscope {
 
-inline constexpr int programA = 0;
-inline constexpr int programB = 1;
-
 /// The schedules that decide whether a key is a lock, and whether that lock excludes other runs. One thread.
 class KeyExclusion : private KeyUnderTest {
 public:
@@ -29,11 +26,12 @@ public:
     /// False if a refused run may have acquired the lock on other servers. Call it only if isLock().
     Task<bool> isDecidedByPrivateServer();
 
-    void notePrintedWork(int client, const WorkSighting& sighting);
     /// Fails exclusion for a run that printed the work after its `attempt` had met the other holder.
     void convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting);
     /// Work without an excuse blocks the check, so that the test cannot pass.
-    void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
+    void noteUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
+    /// For a refused run that did what a holder does, which the lab does not know to be the work.
+    void noteRepeatedWork();
 
     /// Whether the rival looked at a value that may name an owner, and that all runs write.
     [[nodiscard]] bool mayShareOwner() const;
@@ -52,14 +50,11 @@ private:
     /// The other keys that a run meets, by the shape of the step that they precede.
     using Placements = QHash<QByteArray, QList<SnapshotKey>>;
 
-    /// Whether a run that misses the key is repeated, and finally prevents a pass.
-    [[nodiscard]] bool isRequired() const;
     Task<ProgramTrace> runAgainst(Placements placements);
     /// Returns what repeatMissedRuns() expects.
     Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
-    Task<> provokeRefusal();
     Task<> confirmStoppedWork();
     [[nodiscard]] bool mayIgnoreRefusal() const;
     Task<> checkIgnoredRefusal();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/keyschedule.h"
 
+#include "base/lookup.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/missedruns.h"
 
@@ -21,20 +22,25 @@ constexpr Milliseconds delayedReadMargin { 1500 };
 constexpr int repeatsOfWaiter = 3;
 
 /// How long a run that does not exit has to be watched, until it has sent its next write and has printed its work.
+/// After a failed renewal, that may take one more turn of its loop.
 Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& key)
 {
-    const ProgramTrace& model = position.model;
     const SteadyTime from = position.step().sentAt();
+    const ProgramTrace later = position.model.between(from);
     const bool isWrite = position.step().mayWrite(key);
-    const auto write = std::ranges::find_if(
-        model.steps, [&](const ProgramStep& step) { return step.sentAt() >= from && step.mayWrite(key); });
-    const auto work = std::ranges::find_if(
-        model.lines, [from](const ProgramLine& line) { return line.at > from && line.matchesWork; });
+    const ProgramStep* const write = findWhere(later.steps, [&key](const auto& step) { return step.mayWrite(key); });
+    const ProgramLine* const work = findWhere(later.lines, &ProgramLine::matchesWork);
 
-    SteadyTime until = write == model.steps.end() ? from : write->sentAt();
-    if (work != model.lines.end() && position.role != ScheduledRole::Release)
+    SteadyTime until = write && !isWrite ? write->sentAt() : from;
+    if (work && position.role != ScheduledRole::Release)
         until = std::max(until, work->at);
-    return timeToProveSkipping(until - from) + (isWrite ? Milliseconds(0) : delayedReadMargin);
+    const Milliseconds time = timeToProveSkipping(until - from) + (isWrite ? Milliseconds(0) : delayedReadMargin);
+    if (position.role != ScheduledRole::Renewal || position.model.triggerEndedAt)
+        return time;
+
+    const SteadyTime previous = position.model.stepsOn(key).constFirst().sentAt();
+    const auto turn = std::chrono::ceil<Milliseconds>(from - previous) / (position.repeats + 1);
+    return std::max(time, turn + delayedReadMargin);
 }
 
 } // namespace
@@ -48,29 +54,26 @@ ProgramCheck checkOfRole(ScheduledRole role)
 
 Task<SchedulePositions> KeySchedule::findPositions()
 {
-    ProgramTrace stale;
-    Takeover takeover = Takeover::Missed;
-    const bool mayLookStale = m_exclusion.otherHolder().mayLookStale(m_exclusion.rival());
-    for (int tries = 0; mayLookStale && takeover == Takeover::Missed && tries < triesOfMissedRun; ++tries)
-        takeover = co_await offerStale(m_twin.heldState(), false, stale);
-    if (mayLookStale && takeover == Takeover::Missed && isProgramsOwnKey(m_context.config, m_key))
-        m_checks.block(ProgramCheck::Exclusion,
-            missedCheckText(m_checks, ProgramCheck::Exclusion, missedRunText(stale, m_context.secrets)));
-
     QList<ProgramTrace> models(1, m_context.second);
     models += m_context.first;
     if (m_context.daemonRuns.contains(m_key))
-        models += m_context.daemonRuns.value(m_key);
-    const SchedulePositions all
-        = schedulePositionsOf(models, takeover == Takeover::Made ? stale : ProgramTrace(), m_key);
+        models += longestRun();
+    const QList<LockStart> starts = m_exclusion.otherHolder().startsFor(m_exclusion.rival());
+    for (const LockStart start : starts) {
+        const MissableSchedule schedule = [this, start, &models] { return offer(start, models); };
+        co_await repeatMissedRuns(*this, ProgramCheck::Exclusion, schedule);
+    }
 
     SchedulePositions positions;
-    std::optional<bool> canPass = takeover == Takeover::Made ? std::nullopt : std::optional(false);
+    std::optional<bool> canPass;
+    if (!containsBy(models, LockStart::Stale, &ProgramTrace::start))
+        canPass = false;
+    const SchedulePositions all = schedulePositionsOf(models, m_key);
     for (const SchedulePosition& position : all) {
         const SnapshotKey* const held = position.step().stateBefore(m_key);
         const bool isPermanent = position.role != ScheduledRole::Attempt && held && held->ttlMs < 0;
-        const bool isFirstAttempt = !position.startsStale && position.earlierHolds == 0 && position.repeats == 0
-            && position.step().shape == m_hold.attemptShape();
+        const bool isFirstAttempt = position.model.start == LockStart::Free && position.earlierHolds == 0
+            && position.repeats == 0 && position.step().shape == m_hold.attemptShape();
         const bool completesAcquisition = isPermanent && m_hold.ttl() && position.role != ScheduledRole::Release;
         if (isFirstAttempt || completesAcquisition)
             continue;
@@ -86,24 +89,34 @@ Task<SchedulePositions> KeySchedule::findPositions()
     co_return positions;
 }
 
-// Only a write that the refused run did not make is due to the staleness.
-Task<KeySchedule::Takeover> KeySchedule::offerStale(SnapshotKey lock, bool isAlive, ProgramTrace& trace)
+Task<QString> KeySchedule::offer(LockStart start, QList<ProgramTrace>& models)
 {
-    co_await resetProgramServer(m_context);
-    co_await m_exclusion.otherHolder().placeStale(lock, isAlive);
-    ProgramRun successor(m_context, m_plan);
-    co_await successor.finish();
-    trace = successor.trace();
+    ProgramRun run(m_context, m_plan);
+    const bool hasBegun = co_await begin(run, start);
+    if (!hasBegun)
+        co_return missedRunText(run.trace(), m_context.secrets);
 
-    const auto takesOver = [this](const ProgramStep& step) {
+    const ProgramStep attempt = run.step();
+    co_await run.finish();
+    ProgramTrace trace = run.trace();
+    trace.start = start;
+    if (takesOver(trace))
+        models += trace;
+    else if (const WorkSighting work = m_work.afterRefusal(trace, attempt);
+             m_exclusion.stopsWork() && work.lacksExcuse())
+        m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, work);
+    co_return QString();
+}
+
+// Only a write that the refused run did not make is due to the start. A first TTL repairs a lock and takes nothing.
+bool KeySchedule::takesOver(const ProgramTrace& trace) const
+{
+    return std::ranges::any_of(trace.stepsOn(m_key), [&](const ProgramStep& step) {
         const auto isAlike
             = [&step](const ProgramStep& other) { return other.shape == step.shape && other.hasWritten(); };
-        return step.names(m_key) && step.hasWritten() && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
-    };
-    if (std::ranges::any_of(trace.steps, takesOver))
-        co_return Takeover::Made;
-    const auto meetsLock = [this](const ProgramStep& step) { return step.names(m_key); };
-    co_return std::ranges::any_of(trace.steps, meetsLock) ? Takeover::Refused : Takeover::Missed;
+        const bool isRepair = trace.start == LockStart::Expiring && step.harmToHolder(m_key) == LockHarm::TtlChanged;
+        return step.hasWritten() && !isRepair && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
+    });
 }
 
 // A program may replace only a holder that it finds dead, and such a holder sends no late command. So a holder waits
@@ -115,17 +128,17 @@ Task<bool> KeySchedule::passesFromLiveHolder(SchedulePosition position)
     const bool isDelayed = co_await runUpTo(holder, position);
     holder.leavePort();
 
-    const QByteArrayList names(1, m_key.name);
-    const KeySnapshot held = co_await m_context.sandbox.read(m_key.database, names);
-    if (!isDelayed || held.keys.isEmpty())
-        co_return true;
-
-    ProgramTrace successor;
-    Takeover takeover = co_await offerStale(held.keys.constFirst(), false, successor);
-    holder.kill();
-    if (takeover == Takeover::Missed)
-        takeover = co_await offerStale(held.keys.constFirst(), true, successor);
-    co_return takeover != Takeover::Refused;
+    const KeySnapshot held = co_await m_context.sandbox.read(m_key);
+    for (int tries = 0; isDelayed && !held.keys.isEmpty() && tries < 2; ++tries) {
+        ProgramRun successor(m_context, m_plan);
+        co_await successor.start();
+        co_await m_exclusion.otherHolder().placeStale(held.keys.constFirst(), tries > 0);
+        co_await successor.finish();
+        holder.kill();
+        if (!successor.trace().stepsOn(m_key).isEmpty())
+            co_return takesOver(successor.trace());
+    }
+    co_return true;
 }
 
 Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
@@ -133,74 +146,89 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     QList<ScheduleOutcome> outcomes;
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
-        const bool isOwn = isProgramsOwnKey(m_context.config, m_key);
         if (position.isRequired) {
-            co_await repeatMissedRuns(m_checks, checkOfRole(position.role), isOwn, schedule);
+            co_await repeatMissedRuns(*this, checkOfRole(position.role), schedule);
             continue;
         }
 
         // A read, or a write that has met the other holder elsewhere, need not recur. One miss may be an accident.
-        const QString miss = co_await schedule();
-        if (!miss.isEmpty())
+        const bool isAffordable = position.earlierHolds <= 2 || m_context.runs < m_context.budget.runs / 2;
+        for (int tries = 0, met = int(outcomes.size()); isAffordable && outcomes.size() == met && tries < 2; ++tries)
             co_await schedule();
     }
     co_return outcomes;
 }
 
+Task<bool> KeySchedule::begin(ProgramRun& run, LockStart start)
+{
+    constexpr qint64 shortestRestMs = 2000;
+    co_await run.start();
+    if (start == LockStart::Free)
+        co_return true;
+    if (start == LockStart::Stale)
+        co_await m_exclusion.otherHolder().placeStale(m_twin.heldState(), false);
+
+    const ProgramRun::StepTest meetsLock = [this, start](const ProgramStep& step) {
+        return start == LockStart::Freed ? step.shape == m_hold.attemptShape() : step.names(m_key) && !step.isQueued;
+    };
+    const bool isReached = co_await run.runUpTo(meetsLock);
+    if (!isReached)
+        co_return false;
+
+    SnapshotKey lock = m_twin.heldState();
+    lock.ttlMs = m_twin.token().ttlMs < 0 ? -1 : std::max(lock.ttlMs / 10, shortestRestMs);
+    if (start == LockStart::Expiring)
+        co_await m_context.sandbox.restore(lock);
+    if (start == LockStart::Freed)
+        co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl);
+    co_await run.pass();
+    if (start == LockStart::Freed)
+        co_await m_context.sandbox.remove(m_key);
+    co_return true;
+}
+
 // The user's duration must not end the run before the position, and a signal must come while the run has the lock.
 Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
 {
-    co_await resetProgramServer(m_context);
-    if (position.startsStale)
-        co_await m_exclusion.otherHolder().placeStale(m_twin.heldState(), false);
-
-    const auto isOnKey = [this](const ProgramStep& step) { return !step.isQueued && step.names(m_key); };
-    const SteadyTime start = std::ranges::find_if(position.model.steps, isOnKey)->sentAt();
+    const SteadyTime start = position.model.stepsOn(m_key).constFirst().sentAt();
     const Milliseconds timeToReach = timeToProveSkipping(position.step().sentAt() - start);
     if (position.followsSignal())
         run.endWithSignal(timeToReach + programlimits::shutdown);
+    const bool hasBegun = co_await begin(run, position.model.start);
+    if (!hasBegun)
+        co_return false;
 
+    const ProgramTrace& trace = run.trace();
+    const auto isAlike = [&](const ProgramStep& step) {
+        const bool followsSignal = trace.signaledAt && step.sentAt() > *trace.signaledAt;
+        return step.names(m_key) && step.verbOn(m_key) == position.verb && followsSignal == position.followsSignal();
+    };
+    qsizetype counted = 0;
     int repeats = 0;
-    bool hasBegun = false;
-    for (;;) {
-        const bool hasStep = co_await run.next();
-        if (!hasStep)
-            co_return false;
-        const bool isSignaled = run.trace().signaledAt.has_value();
-        const bool isAlike = isOnKey(run.step()) && run.step().verbOn(m_key) == position.verb
-            && isSignaled == position.followsSignal();
-        if (isAlike && repeats == position.repeats)
-            co_return true;
-
-        co_await run.pass();
-        repeats += isAlike && !run.step().reply().startsWith("-NOSCRIPT") ? 1 : 0;
-        if (!isOnKey(run.step()) || isSignaled || std::exchange(hasBegun, true))
-            continue;
-        if (position.followsSignal())
-            run.endBy(steadyNow() + m_hold.ttl().value_or(programlimits::overtime) / 2);
-        else
-            run.continueUntil(steadyNow() + timeToReach);
-    }
+    bool isPaced = false;
+    const ProgramRun::StepTest isDue = [&](const ProgramStep& step) {
+        for (; counted < trace.steps.size(); ++counted)
+            repeats += isAlike(trace.steps[counted]) ? 1 : 0;
+        if (step.names(m_key) && !trace.signaledAt && !std::exchange(isPaced, true)) {
+            if (position.followsSignal())
+                run.endBy(steadyNow() + m_hold.ttl().value_or(programlimits::overtime) / 2);
+            else
+                run.continueUntil(steadyNow() + timeToReach);
+        }
+        return !step.isQueued && isAlike(step) && repeats == position.repeats;
+    };
+    const bool isReached = co_await run.runUpTo(isDue);
+    co_return isReached;
 }
 
 Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes)
 {
     ProgramRun run(m_context, m_plan);
     const bool isReached = co_await runUpTo(run, position);
-    if (!isReached) {
-        const ProgramSteps missed(1, position.step());
-        co_return StressText::tr("The command [%1] was not tested.").arg(m_checks.commandsText(missed)) + u' '
-            + missedRunText(run.trace(), m_context.secrets);
-    }
-
+    if (!isReached)
+        co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
     if (position.role != ScheduledRole::Attempt)
         co_await m_context.sandbox.skipTime();
-    co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl);
-
-    const SteadyTime end = steadyNow() + timeToFollow(position, m_key);
-    run.continueUntil(end);
-    if (!position.model.exitCode)
-        run.endBy(end);
 
     ScheduleOutcome outcome;
     outcome.position = position;
@@ -208,56 +236,57 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     const bool isObserved = co_await follow(run, outcome);
     outcome.trace = run.trace();
 
-    const ProgramSteps later = outcome.trace.steps.mid(outcome.met);
-    const auto met = std::ranges::find_if(later, [this](const ProgramStep& step) { return step.names(m_key); });
-    if (!isObserved || met == later.end())
+    // A script that the server does not know yet is sent again.
+    while (outcome.met < outcome.trace.steps.size() && !outcome.metStep().names(m_key))
+        ++outcome.met;
+    if (!isObserved || outcome.met == outcome.trace.steps.size())
         co_return StressText::tr("The command did not run while the other holder had the lock.");
-    outcome.met += met - later.begin();
     outcomes.append(outcome);
     co_return QString();
 }
 
 Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
 {
-    // A later hold may wait, give up, and work anyway. If the first hold outwaits the lab too, the report says so.
     const SchedulePosition& position = outcome.position;
     const bool isAttempt = position.role == ScheduledRole::Attempt;
+    const SnapshotKey* const usual = isAttempt ? nullptr : position.step().stateBefore(m_key);
+    co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl, usual);
+
+    // A later hold may wait, give up, and work anyway. If the first hold outwaits the lab too, the report says so.
     const bool isWorthWaiting = m_plan.hasWork && (m_exclusion.rival().hasFinished() || m_plan.duration);
-    const bool mayGiveUp = isAttempt && position.earlierHolds > 0 && isWorthWaiting;
+    const bool mayGiveUp
+        = position.earlierHolds > 0 && (isAttempt || position.role == ScheduledRole::Renewal) && isWorthWaiting;
+    const SteadyTime end = steadyNow() + timeToFollow(position, m_key);
+    run.continueUntil(end);
+    if (!position.model.exitCode && !(isAttempt && mayGiveUp && m_plan.hasTrigger))
+        run.endBy(end);
 
     QHash<QByteArray, int> sent;
+    bool hasAttempted = isAttempt;
     for (bool hasStep = true; hasStep;) {
         const ProgramStep& step = run.step();
         const bool isOnKey = step.names(m_key) && !step.isQueued && !step.isBlocking();
-        if (!isOnKey || outcome.harm) {
-            co_await run.pass();
-        } else {
-            co_await renewOtherHolder();
-            outcome.hasReadClock = co_await run.passAndWatchClock();
-            const LockHarm harm = step.reply().isEmpty() ? LockHarm::Unknown : step.harmToHolder(m_key);
-            if (harm == LockHarm::Unknown)
-                co_return false;
-            if (harm != LockHarm::None)
-                outcome.harm = run.trace().steps.size() - 1;
+        if (isOnKey && !outcome.harm) {
+            const KeySnapshot held = co_await m_context.sandbox.read(m_key);
+            if (held.keys.isEmpty() || held.longestTtl().value_or(Milliseconds::max()) < shortestOtherTtl / 2)
+                co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl, usual);
         }
+        co_await run.pass();
+        if (isOnKey && !outcome.harm && (step.reply().isEmpty() || step.harmToHolder(m_key) == LockHarm::Unknown))
+            co_return false;
+        if (isOnKey && !outcome.harm && step.harms(m_key))
+            outcome.harm = run.trace().steps.size() - 1;
 
         // What follows the harm matters only if it shows whether an attempt took the lock for its own.
-        const bool isWaiting = isOnKey && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp;
-        if (isWaiting || (outcome.harm && !isAttempt)) {
+        hasAttempted = hasAttempted || step.shape == m_hold.attemptShape();
+        outcome.isWaiting = isOnKey && hasAttempted && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp;
+        if (outcome.isWaiting || (outcome.harm && !isAttempt)) {
             run.kill();
             break;
         }
         hasStep = co_await run.next();
     }
     co_return true;
-}
-
-Task<> KeySchedule::renewOtherHolder()
-{
-    const QByteArrayList names(1, m_key.name);
-    const KeySnapshot held = co_await m_context.sandbox.read(m_key.database, names);
-    if (held.keys.isEmpty() || held.longestTtl().value_or(Milliseconds::max()) < shortestOtherTtl / 2)
-        co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl);
 }
 
 } // namespace lockscope

@@ -23,17 +23,17 @@ public:
     Task<QList<ScheduleOutcome>> run(SchedulePositions positions);
 
 private:
-    /// What a run did about a stale lock.
-    enum class Takeover : quint8 { Missed, Refused, Made };
-
-    Task<Takeover> offerStale(SnapshotKey lock, bool isAlive, ProgramTrace& trace);
+    /// Adds the run to `models` if it takes the lock. Returns what repeatMissedRuns() expects.
+    Task<QString> offer(LockStart start, QList<ProgramTrace>& models);
+    [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);
+    // These return whether the run got that far.
+    Task<bool> begin(ProgramRun& run, LockStart start);
     Task<bool> runUpTo(ProgramRun& run, SchedulePosition position);
     /// Returns what repeatMissedRuns() expects.
     Task<QString> meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes);
     /// Returns false if the other holder's lock may have expired during a command.
     Task<bool> follow(ProgramRun& run, ScheduleOutcome& outcome);
-    Task<> renewOtherHolder();
 
     KeyExclusion& m_exclusion;
 };

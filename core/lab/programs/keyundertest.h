@@ -7,6 +7,9 @@
 
 namespace lockscope {
 
+inline constexpr int programA = 0;
+inline constexpr int programB = 1;
+
 /// What all parts of one key's examination share. The references outlive every copy. One thread.
 class KeyUnderTest {
 public:
@@ -17,6 +20,10 @@ public:
     const ProgramPlan& m_plan; ///< of each disturbed run
     ProgramChecks& m_checks; ///< gets the results
     const ProgramKey m_key = m_hold.key;
+    const bool m_isOwn = isProgramsOwnKey(m_context.config, m_key);
+
+    /// The undisturbed run that showed most of the hold.
+    [[nodiscard]] ProgramTrace longestRun() const { return m_context.daemonRuns.value(m_key, m_context.second); }
 };
 
 } // namespace lockscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/missedruns.h"
 
+#include "base/lookup.h"
+#include "base/projection.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 
@@ -12,10 +14,7 @@ namespace {
 
 QSet<QByteArray> groupsOfProgramKeys(const QList<ProgramKey>& keys)
 {
-    QSet<QByteArray> groups;
-    for (const ProgramKey& key : keys)
-        groups.insert(groupPatternOf(key.name));
-    return groups;
+    return mapTo<QSet<QByteArray>>(keys, [](const ProgramKey& key) { return groupPatternOf(key.name); });
 }
 
 } // namespace
@@ -33,47 +32,42 @@ QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets)
     return text;
 }
 
-QString missedCheckText(const ProgramChecks& checks, ProgramCheck check, const QString& cause)
+QString untestedWriteText(const ProgramChecks& checks, const ProgramStep& write)
 {
-    return StressText::tr("The check %1 could not run, because the program missed its commands on %2 in %3 tries. %4")
-        .arg(ProgramChecks::nameOf(check), checks.keyText(), QString::number(triesOfMissedRun), cause);
+    return StressText::tr("The command [%1] was not tested.").arg(checks.commandsText({ write }));
 }
 
-Task<bool> repeatMissedRuns(ProgramChecks& checks, ProgramCheck check, bool isRequired, MissableSchedule schedule)
+Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSchedule schedule, bool isRequired)
 {
-    QString cause;
-    for (int tries = 0; tries < (isRequired ? triesOfMissedRun : 1); ++tries) {
+    QString cause = co_await schedule();
+    for (int tries = 1; !cause.isEmpty() && isRequired && key.m_isOwn && tries < triesOfMissedRun; ++tries)
         cause = co_await schedule();
-        if (cause.isEmpty())
-            co_return true;
-    }
 
-    if (isRequired)
-        checks.block(check, missedCheckText(checks, check, cause));
-    else
-        checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
-    co_return false;
+    if (!cause.isEmpty() && isRequired && key.m_isOwn)
+        key.m_checks.block(check,
+            StressText::tr("The check %1 could not run, because the program missed its commands on %2 in %3 tries. %4")
+                .arg(ProgramChecks::nameOf(check), key.m_checks.keyText(), QString::number(triesOfMissedRun), cause));
+    else if (!cause.isEmpty())
+        key.m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
 }
 
 bool isLockedOut(const ProgramTrace& run, const ProgramTrace& undisturbed, const ProgramKey& key)
 {
     const QHash<ProgramKey, SteadyTime> releases = undisturbed.firstReleases();
-    const QList<ProgramKey> others
-        = (undisturbed.createdKeys() + undisturbed.readThenSetKeys()).mid(0, mostComparedKeys);
-    return std::ranges::any_of(others, [&](const ProgramKey& other) {
-        const auto first = std::ranges::find_if(run.steps, [&](const ProgramStep& step) { return step.names(other); });
-        const bool isRefused = first != run.steps.end() && first->stateBefore(other) && !first->changes(other);
+    return std::ranges::any_of(undisturbed.acquiredKeys().mid(0, mostComparedKeys), [&](const ProgramKey& other) {
+        const ProgramStep* const first = findWhere(run.steps, [&](const auto& step) { return step.names(other); });
+        const bool isRefused = first && first->stateBefore(other) && !first->changes(other);
         return other != key && isRefused && releases.contains(other) && !belongsToBroker(other);
     });
 }
 
 QList<ProgramKey> missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, QList<ProgramKey> keys)
 {
-    const QSet<QByteArray> repeated = groupsOfProgramKeys(second.createdKeys() + second.readThenSetKeys());
+    const QSet<QByteArray> repeated = groupsOfProgramKeys(second.acquiredKeys());
     keys.removeIf([&repeated](const ProgramKey& key) { return repeated.contains(groupPatternOf(key.name)); });
 
     // An ID of letters does not form a group, so a new key from the same command counts as this run's own.
-    const QSet<QByteArray> usual = groupsOfProgramKeys(first.createdKeys() + first.readThenSetKeys());
+    const QSet<QByteArray> usual = groupsOfProgramKeys(first.acquiredKeys());
     QSet<QByteArray> commandsOfNewKeys;
     for (const ProgramStep& step : second.steps) {
         const auto isNew = [&](const QByteArray& name) {

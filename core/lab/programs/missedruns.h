@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/checks/task.h"
-#include "lab/programs/programchecks.h"
-#include "lab/programs/programsecrets.h"
+#include "lab/programs/keyundertest.h"
 
 #include <functional>
 
@@ -19,12 +17,12 @@ using MissableSchedule = std::function<Task<QString>()>;
 
 /// How such a run ended. Translated, and never empty.
 [[nodiscard]] QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets);
-/// Why the check is undecided after every try has missed. Translated.
-[[nodiscard]] QString missedCheckText(const ProgramChecks& checks, ProgramCheck check, const QString& cause);
+/// Why a write prevents a pass. Translated.
+[[nodiscard]] QString untestedWriteText(const ProgramChecks& checks, const ProgramStep& write);
 
-/// Runs `schedule` until it misses nothing, and returns whether that happened. Otherwise it blocks `check`. Unless
-/// `isRequired`, there is one try, and the check is only skipped. `checks` outlives the task.
-Task<bool> repeatMissedRuns(ProgramChecks& checks, ProgramCheck check, bool isRequired, MissableSchedule schedule);
+/// Runs `schedule` until it misses nothing, or else blocks `check`. For a queue library's key, and unless `isRequired`,
+/// there is one try, and the check is only skipped. `key` outlives the task.
+Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSchedule schedule, bool isRequired = true);
 
 /// Whether `run` was refused a lock other than `key`, which a killed run still holds. That is no accident.
 [[nodiscard]] bool isLockedOut(const ProgramTrace& run, const ProgramTrace& undisturbed, const ProgramKey& key);

@@ -117,11 +117,24 @@ bool OtherHolder::learnCompanions(const ProgramTrace& refused)
     return !m_signsOfLife.isEmpty();
 }
 
-bool OtherHolder::mayLookStale(const ProgramTrace& refused) const
+QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
 {
     const QByteArray value = m_lock.parts.join(' ') + ' ' + m_lock.numbers;
     const bool showsAge = mayHoldTime(m_lock) || withLiveProcess(value, m_twin.token()) != value;
-    return !m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_hold.key));
+    const ProgramSteps steps = refused.stepsOn(m_key);
+    const auto readsTtl = [](const ProgramStep& step) { return step.shape.contains("TTL"); };
+    const auto looksAgain = [this](const ProgramStep& step) {
+        return step.stateBefore(m_key) && step.shape != m_hold.attemptShape() && !step.mayWrite(m_key);
+    };
+
+    QList<LockStart> starts;
+    if (!m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_key)))
+        starts += LockStart::Stale;
+    if (m_lock.ttlMs >= 0 && std::ranges::any_of(steps, readsTtl))
+        starts += LockStart::Expiring;
+    if (std::ranges::any_of(steps, looksAgain))
+        starts += LockStart::Freed;
+    return starts;
 }
 
 bool OtherHolder::isNamedAfterHost() const
@@ -141,7 +154,7 @@ Task<> OtherHolder::write(SnapshotKey key, ProgramSandbox::ValueChange change)
     co_await m_context.sandbox.changeValues(name, change);
 }
 
-Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl)
+Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual)
 {
     // A deadline must not pass while a run waits. The time in a key that is written only once may name a period.
     const auto rewrites = [this](const ProgramStep& step) { return step.mayWrite(m_hold.key); };
@@ -173,7 +186,13 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl)
         else if (isSignOfLife || meeting == Meeting::Schedule)
             co_await write(withTtlOfAtLeast(companion, lastingLease), refresh);
     }
-    co_await write(withTtlOfAtLeast(m_lock, shortestTtl), refresh);
+
+    const auto leavesUsual = [&](const ProgramStep& step) {
+        return usual && step.stateAfter(m_key) && step.stateAfter(m_key)->dump == usual->dump;
+    };
+    const bool isShared = std::ranges::any_of(m_context.first.steps, leavesUsual)
+        && std::ranges::any_of(m_context.second.steps, leavesUsual) && m_hold.token().dump != m_twin.token().dump;
+    co_await write(withTtlOfAtLeast(isShared ? *usual : m_lock, shortestTtl), refresh);
     co_await m_context.trial.sleep(expirySeparation);
 }
 

@@ -22,13 +22,14 @@ public:
 
     /// Learns which further keys belong to the holder. Returns whether `refused` reads one that can go stale.
     bool learnCompanions(const ProgramTrace& refused);
-    /// Whether `refused` reads a time, a process ID or a heartbeat that could make it take the lock over.
-    [[nodiscard]] bool mayLookStale(const ProgramTrace& refused) const;
+    /// The states of the lock to which `refused` may react, going by what it reads.
+    [[nodiscard]] QList<LockStart> startsFor(const ProgramTrace& refused) const;
     /// Whether only the host name tells the program's holders apart.
     [[nodiscard]] bool isNamedAfterHost() const;
 
-    /// Writes the keys of a live holder. A lock that has a TTL gets at least `shortestTtl`.
-    Task<> place(Meeting meeting, Milliseconds shortestTtl);
+    /// Writes the keys of a live holder. A lock that has a TTL gets at least `shortestTtl`. The lock has the value
+    /// of `usual`, a state in an undisturbed run, if holders share that value but not their first one.
+    Task<> place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual = nullptr);
     /// Writes `lock` and its companions as they are long afterward. With `isAlive`, the value names a live process.
     /// `lock` must come from another run than the live holder's.
     Task<> placeStale(SnapshotKey lock, bool isAlive);

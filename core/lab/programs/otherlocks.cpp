@@ -119,7 +119,7 @@ std::optional<UnseenLock> findUnseenLock(const ProgramTrace& trace)
     if (const std::optional<ProgramKey> counter = findCountingLock(trace))
         return UnseenLock { UnseenLock::Kind::Counter, *counter };
 
-    const QList<ProgramKey> visible = trace.createdKeys() + trace.readThenSetKeys();
+    const QList<ProgramKey> visible = trace.acquiredKeys();
     QSet<ProgramKey> known(visible.begin(), visible.end());
     QSet<ProgramKey> read;
     QList<UnseenLock> found;

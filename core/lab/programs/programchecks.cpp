@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programchecks.h"
 
+#include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
@@ -40,50 +41,32 @@ QString ignorePatternOf(const QByteArray& key)
     return shellWord(withMaskedUrls(pattern));
 }
 
-/// `%1` is the key's pattern.
-QString notALockAdvice()
+/// What to do if the program is meant to behave like this.
+QString exceptionText(Mistake mistake, const QByteArray& key)
 {
+    if (mistake == Mistake::SharedToken)
+        return StressText::tr("If each real instance is configured with its own token, start the program with a "
+                              "script that gives each run its own.");
+    if (mistake == Mistake::ErrorTakenForLock)
+        return textForProgram(
+            StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
+            StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
+            .arg(ignorePatternOf(key));
     return textForProgram(StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."),
-        StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."));
+        StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."))
+        .arg(ignorePatternOf(key));
 }
 
 } // namespace
 
-void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken)
+void ProgramChecks::convict(ProgramCheck check, Mistake mistake, const MistakeText& wording)
 {
-    QString exception = notALockAdvice();
-    if (mistake == Mistake::ErrorTakenForLock)
-        exception = textForProgram(
-            StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
-            StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."));
-    exception = exception.arg(ignorePatternOf(m_key));
-    if (mistake == Mistake::SharedToken)
-        exception = StressText::tr("If each real instance is configured with its own token, start the program with a "
-                                   "script that gives each run its own.");
-
-    MistakeText text = explainMistake(mistake, {});
-    if (mistake == Mistake::IgnoresRefusal)
-        text = { StressText::tr("The program does its work although it was refused the lock."),
-            StressText::tr("Check the result of the acquisition. If the lock is taken, wait or give up.") };
-    if (needsUniqueToken)
-        text.fix += u' '
-            + StressText::tr(
-                "Every holder writes the same value, so also generate a unique, random token for each acquisition.");
-    addFailure(check, text, exception);
-}
-
-void ProgramChecks::convict(ProgramCheck check, MistakeText text)
-{
-    addFailure(check, std::move(text), notALockAdvice().arg(ignorePatternOf(m_key)));
-}
-
-void ProgramChecks::addFailure(ProgramCheck check, MistakeText text, const QString& exception)
-{
+    MistakeText text = wording.cause.isEmpty() ? explainMistake(mistake, {}) : wording;
     if (check == ProgramCheck::Exclusion || check == ProgramCheck::AcquireError)
         text.fix += u' '
             + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
                              "case, test the program with only the private server.");
-    text.fix += u' ' + exception;
+    text.fix += u' ' + exceptionText(mistake, m_key);
     m_steps.last().isWrong = true;
     add(check, CheckResult::Failed, text);
 }
@@ -97,8 +80,8 @@ void ProgramChecks::block(ProgramCheck check, const QString& reason)
 
 bool ProgramChecks::adviseIfUndecided(ProgramCheck check, const QString& advice)
 {
-    const auto found = std::ranges::find(m_results, nameOf(check).toLatin1(), &LockCheck::name);
-    if (found == m_results.end() || found->result == CheckResult::Passed || found->result == CheckResult::Failed)
+    LockCheck* const found = findBy(m_results, nameOf(check).toLatin1(), &LockCheck::name);
+    if (!found || found->result == CheckResult::Passed || found->result == CheckResult::Failed)
         return false;
 
     found->cause += u' ' + advice;
@@ -118,11 +101,10 @@ void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeTex
     added.key = m_key;
     added.finding = finding;
 
-    const auto earlier = std::ranges::find(m_results, added.name, &LockCheck::name);
-    if (earlier == m_results.end())
-        m_results.append(added);
-    else
+    if (LockCheck* const earlier = findBy(m_results, added.name, &LockCheck::name))
         *earlier = worstChecksFirst({ *earlier, added }).constFirst();
+    else
+        m_results.append(added);
 }
 
 QString ProgramChecks::commandsText(const ProgramSteps& steps) const

@@ -40,10 +40,8 @@ public:
     }
     /// Appends a sentence to the cause, and returns true, if the check has neither passed nor failed.
     bool adviseIfUndecided(ProgramCheck check, const QString& advice);
-    /// The last step shows the mistake. With `needsUniqueToken`, the fix also asks for one.
-    void convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken = false);
-    /// For a mistake that only programs make.
-    void convict(ProgramCheck check, MistakeText text);
+    /// The last step shows the mistake. `wording` replaces the mistake's usual texts, unless it is empty.
+    void convict(ProgramCheck check, Mistake mistake, const MistakeText& wording = {});
 
     /// `client` is 0 for A. `%1` in `text` becomes its name.
     void noteCommands(
@@ -66,7 +64,6 @@ public:
 
 private:
     void add(ProgramCheck check, CheckResult result, const MistakeText& text, const QString& finding = {});
-    void addFailure(ProgramCheck check, MistakeText text, const QString& exception);
 
     const QByteArray m_key;
     const std::optional<Milliseconds> m_ttl;

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programevidence.h"
 
+#include "base/lookup.h"
+#include "base/projection.h"
 #include "lab/model/stressprogram.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <iterator>
 
 namespace lockscope {
 
@@ -15,6 +18,7 @@ using namespace std::chrono_literals;
 
 /// A killed run has skipped a write only if it had this much more than twice the time that the holder needed.
 constexpr Milliseconds skippedWriteMargin { 500 };
+constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
 
 using StepsByShape = QHash<QByteArray, const ProgramStep*>;
 
@@ -29,13 +33,14 @@ StepsByShape stepsByShape(const ProgramSteps& steps)
     return found;
 }
 
-QString lockValueText(const SnapshotKey& key) { return QString::fromLatin1(key.parts.join(' ').append(key.numbers)); }
-
-QStringList digitRunsIn(const QString& text)
+template <typename Predicate> ProgramSteps stepsWhere(const ProgramSteps& steps, Predicate isWanted)
 {
-    static const QRegularExpression separator(QStringLiteral("\\D+"));
-    return text.split(separator, Qt::SkipEmptyParts);
+    ProgramSteps found;
+    std::ranges::copy_if(steps, std::back_inserter(found), isWanted);
+    return found;
 }
+
+QString lockValueText(const SnapshotKey& key) { return QString::fromLatin1(key.parts.join(' ').append(key.numbers)); }
 
 /// What remains of an argument without the characters of timestamps and hexadecimal IDs.
 QByteArray argumentSkeleton(QByteArray word)
@@ -75,7 +80,7 @@ bool takesOrFreesLock(const ProgramStep& step)
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
 void findRefusalWait(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
 {
-    const bool holderRepeats = stepsByShape(hold.steps).contains(refusal.attempt.shape);
+    const bool holderRepeats = containsBy(hold.steps, refusal.attempt.shape, &ProgramStep::shape);
     bool hasWritten = false;
     for (const ProgramStep& step : steps) {
         const bool blocks = step.isBlocking() && !hold.shapesOfRun.contains(step.shape);
@@ -115,23 +120,18 @@ void findSkippedWrites(
     }
 }
 
-/// The shapes, without IDs and times, of the writes to keys that the `other` run did not use.
-QSet<QByteArray> varyingWritesOf(const ProgramHold& hold, const ProgramHold& other)
-{
-    QSet<QByteArray> found;
-    for (const ProgramStep& step : hold.steps) {
-        if (!step.names(hold.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape))
-            found.insert(argumentSkeleton(step.shape));
-    }
-    return found;
-}
-
+/// Whether a finished run omitted a write to a key whose name differs in each run.
 bool skipsVaryingWrite(const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin)
 {
-    QSet<QByteArray> skipped = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
-    for (const ProgramStep& step : trace.steps)
-        skipped.remove(argumentSkeleton(step.shape));
-    return trace.hasFinished() && !skipped.isEmpty();
+    const auto skeletonOf = [](const ProgramStep& step) { return argumentSkeleton(step.shape); };
+    const auto varyingWritesOf = [&](const ProgramHold& one, const ProgramHold& other) {
+        const auto varies = [&](const ProgramStep& step) {
+            return !step.names(one.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape);
+        };
+        return mapTo<QSet<QByteArray>>(stepsWhere(one.steps, varies), skeletonOf);
+    };
+    const QSet<QByteArray> writes = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
+    return trace.hasFinished() && !mapTo<QSet<QByteArray>>(trace.steps, skeletonOf).contains(writes);
 }
 
 /// The queue to which the step adds the ID that ends the key's name.
@@ -300,6 +300,51 @@ void appendLateRelease(ProgramHold& hold, const ProgramSteps& later)
 
 } // namespace
 
+ProgramTrace ProgramTrace::between(SteadyTime from, SteadyTime to) const
+{
+    ProgramTrace part = *this;
+    part.steps.removeIf([=](const ProgramStep& step) { return step.sentAt() <= from || step.sentAt() > to; });
+    part.lines.removeIf([=](const ProgramLine& line) { return line.at <= from || line.at > to; });
+    return part;
+}
+
+ProgramTrace ProgramTrace::sinceRelease(const ProgramKey& key, SteadyTime time) const
+{
+    SteadyTime from = SteadyTime::min();
+    for (const ProgramStep& step : steps)
+        from = step.sentAt() < time && step.releases(key) ? step.sentAt() : from;
+    return between(from);
+}
+
+ProgramSteps ProgramTrace::stepsOn(const ProgramKey& key) const
+{
+    return stepsWhere(steps, [&key](const ProgramStep& step) { return step.names(key) && !step.isBlocking(); });
+}
+
+ProgramSteps ProgramTrace::acquisitionsOf(const ProgramKey& key) const
+{
+    return stepsWhere(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+}
+
+const ProgramStep* ProgramTrace::find(const QByteArray& shape) const
+{
+    return findBy(steps, shape, &ProgramStep::shape);
+}
+
+QSet<QString> ProgramTrace::activityBeside(const ProgramKey& key) const
+{
+    QSet<QString> activity;
+    for (const ProgramLine& line : lines) {
+        if (!mentionsLock(line.text))
+            activity.insert(line.wording());
+    }
+    for (const ProgramStep& step : steps) {
+        if (step.hasWritten() && !step.names(key) && !takesOrFreesLock(step))
+            activity.insert(QString::fromLatin1(argumentSkeleton(step.shape)));
+    }
+    return activity;
+}
+
 QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
 
 QList<ProgramKey> ProgramTrace::readThenSetKeys() const
@@ -339,8 +384,7 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     if (first == trace.steps.end())
         first = std::ranges::find_if(trace.steps, acquires);
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
-    for (const ProgramStep& step : trace.steps)
-        hold.shapesOfRun.insert(step.shape);
+    hold.shapesOfRun = mapTo<QSet<QByteArray>>(trace.steps, &ProgramStep::shape);
 
     auto step = first + 1;
     for (; step != trace.steps.end() && !step->misses(key); ++step) {
@@ -357,7 +401,7 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
 
 SnapshotKey ProgramHold::heldState() const
 {
-    const auto setter = std::ranges::find_if(
+    const ProgramStep* const setter = findWhere(
         steps, [this](const ProgramStep& step) { return step.stateAfter(key) && step.stateAfter(key)->ttlMs >= 0; });
     return token().ttlMs < 0 && ttl() ? *setter->stateAfter(key) : token();
 }
@@ -441,14 +485,11 @@ SteadyTime::duration ProgramHold::activeTime(const ProgramHold& twin) const
 
 QByteArray ProgramHold::attemptShape() const
 {
-    const auto read
-        = std::ranges::find_if(earlier, [this](const ProgramStep& step) { return step.isRead() && step.names(key); });
-    if (!acquisition.isConditional && read != earlier.end())
-        return read->shape;
-
-    const auto watch = std::ranges::find_if(
-        earlier, [this](const ProgramStep& step) { return step.name() == "WATCH" && step.names(key); });
-    return acquisition.name() == "EXEC" && watch != earlier.end() ? watch->shape : acquisition.shape;
+    const ProgramStep* const look = findWhere(earlier, [this](const ProgramStep& step) {
+        const bool isWatch = acquisition.name() == "EXEC" && step.name() == "WATCH";
+        return step.names(key) && (acquisition.isConditional ? isWatch : step.isRead());
+    });
+    return look ? look->shape : acquisition.shape;
 }
 
 std::optional<Milliseconds> ProgramHold::ttl() const
@@ -520,22 +561,13 @@ bool hasLockName(const ProgramKey& key)
 
 bool mayHoldTime(const SnapshotKey& key)
 {
-    constexpr qsizetype unixTimeDigits = 10;
-    constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
-    static const QRegularExpression calendar(
-        QStringLiteral(R"((?<!\d)(\d\d:\d\d(?!\d)|20\d\d[-/]?[01]\d[-/]?[0-3]\d))"));
-
+    static const QRegularExpression timeOfDay(QStringLiteral(R"((?<!\d)\d\d:\d\d(?!\d))"));
     const QString text = lockValueText(key);
-    const QStringList numbers = digitRunsIn(text);
-    return text.contains(calendar) || std::ranges::any_of(numbers, [](const QString& number) {
-        return qAbs(QStringView(number).left(unixTimeDigits).toLongLong() - QDateTime::currentSecsSinceEpoch())
-            < yearSeconds;
-    });
+    return text.contains(timeOfDay) || withMovedTimes(text.toLatin1(), longAgo) != text.toLatin1();
 }
 
 QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift)
 {
-    constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
     static const QRegularExpression time(QStringLiteral(R"((?<!\d)(?:(20\d\d)[-/]?[01]\d[-/]?[0-3]\d|(\d{10})))"));
 
     const int years = shift < 0s ? -4 : (shift < lastingLease ? 0 : 4); // keeps leap days
@@ -566,7 +598,8 @@ bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other)
 
 bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now)
 {
-    const QStringList numbers = digitRunsIn(QString::fromLatin1(name));
+    static const QRegularExpression separator(QStringLiteral("\\D+"));
+    const QStringList numbers = QString::fromLatin1(name).split(separator, Qt::SkipEmptyParts);
     const QString digits = numbers.join(QString());
     const auto hasPeriod = [&](std::chrono::seconds period, QStringView format) {
         if (period <= 0s || ttl < period)
@@ -604,10 +637,7 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
     refusal.isReleasedByToken = isReleasedByUniqueToken(hold, twin);
     findRefusalWait(refusal, steps.mid(1), hold);
     findSkippedWrites(refusal, trace, hold, twin);
-    const auto harm = std::ranges::find_if(steps, [&hold](const ProgramStep& step) {
-        return step.harmToHolder(hold.key) != LockHarm::None && step.harmToHolder(hold.key) != LockHarm::Unknown;
-    });
-    if (harm != steps.end())
+    if (const ProgramStep* harm = findWhere(steps, [&](const ProgramStep& step) { return step.harms(hold.key); }))
         refusal.harm = *harm;
     refusal.hasSkippedVaryingWrite = skipsVaryingWrite(trace, hold, twin);
     refusal.isData = isRecordOfQueuedJob(hold) || isValueOfEveryRun(refusal, steps, hold);
@@ -616,13 +646,12 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
 
 bool isRecognizableWork(const ProgramSteps& work, const ProgramHold& hold, const ProgramHold& twin)
 {
-    const StepsByShape withoutLock = stepsByShape(hold.earlier);
     const StepsByShape twins = stepsByShape(twin.steps);
     return std::ranges::any_of(work, [&](const ProgramStep& step) {
         const bool isCleanup = step.after.keys.size() < step.before.keys.size();
         const bool isRegular
             = std::ranges::equal(step.words(), twins[step.shape]->words(), {}, argumentSkeleton, argumentSkeleton);
-        return isRegular && !isCleanup && !withoutLock.contains(step.shape);
+        return isRegular && !isCleanup && !containsBy(hold.earlier, step.shape, &ProgramStep::shape);
     });
 }
 

@@ -19,6 +19,14 @@ inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
 /// A shift of times after which every lock is stale.
 inline constexpr std::chrono::seconds longAgo = std::chrono::days(-732);
 
+/// The state in which a run finds the lock at first.
+enum class LockStart : quint8 {
+    Free,
+    Stale, ///< its times are in the past, and its process and its heartbeat are gone
+    Expiring, ///< little of its TTL is left, or a crash has left it without one
+    Freed, ///< its holder releases it just after the run's first refusal
+};
+
 /// One run of a program.
 struct ProgramTrace {
     ProgramSteps steps {}; ///< those that reached the server
@@ -35,11 +43,25 @@ struct ProgramTrace {
     bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
     ProgramTokens tokens {};
     std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
+    LockStart start = LockStart::Free;
+    QHash<ProgramKey, KeySnapshot> left {}; ///< the possible locks at the end of an undisturbed run
 
+    /// Without the steps and lines up to `from`, and after `to`.
+    [[nodiscard]] ProgramTrace between(SteadyTime from, SteadyTime to = SteadyTime::max()) const;
+    /// The part that follows the last release of `key` before `time`.
+    [[nodiscard]] ProgramTrace sinceRelease(const ProgramKey& key, SteadyTime time) const;
+    /// Without blocking commands, whose effect is not observed.
+    [[nodiscard]] ProgramSteps stepsOn(const ProgramKey& key) const;
+    [[nodiscard]] ProgramSteps acquisitionsOf(const ProgramKey& key) const;
+    /// The first step of this shape; null if there is none.
+    [[nodiscard]] const ProgramStep* find(const QByteArray& shape) const;
+    /// What the run did apart from locking: the wordings of its lines, and the shapes of its writes to other keys.
+    [[nodiscard]] QSet<QString> activityBeside(const ProgramKey& key) const;
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
     /// The other keys that were read, and then created by a plain SET, in order.
     [[nodiscard]] QList<ProgramKey> readThenSetKeys() const;
+    [[nodiscard]] QList<ProgramKey> acquiredKeys() const { return createdKeys() + readThenSetKeys(); }
     /// When each key was first deleted, or had its TTL shortened. A deletion after the expiry counts too.
     [[nodiscard]] QHash<ProgramKey, SteadyTime> firstReleases() const;
     [[nodiscard]] bool hasFinished() const { return exitCode || isAnswered; }
@@ -88,6 +110,11 @@ struct ProgramHold {
     [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
     /// The TTL that was last set, rounded; empty if there was none.
     [[nodiscard]] std::optional<Milliseconds> ttl() const;
+    /// Also true if only the release sets a TTL.
+    [[nodiscard]] bool getsTtl() const
+    {
+        return ttl() || (isReleasedByNewExpiry && steps.last().stateAfter(key)->ttlMs >= 0);
+    }
 };
 
 /// The holds of other keys that overlap the first hold of `key`, and were acquired atomically and released.

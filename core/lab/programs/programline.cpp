@@ -50,6 +50,8 @@ QString withoutNumberedWords(QString text)
 
 } // namespace
 
+QString ProgramLine::wording() const { return ProgramLineForm::of(comparable()).wording; }
+
 ProgramLines ProgramLineReader::read(const QByteArray& bytes, SteadyTime now)
 {
     ProgramLines lines;

@@ -16,6 +16,7 @@ struct ProgramLine {
     QString tokenless {}; ///< `text` with `***` for the run's tokens; empty until the run has ended
 
     [[nodiscard]] const QString& comparable() const { return tokenless.isEmpty() ? text : tokenless; }
+    [[nodiscard]] QString wording() const; ///< see ProgramLineForm
 };
 using ProgramLines = QList<ProgramLine>;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programrejection.h"
 
+#include "base/lookup.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/programadvice.h"
 
@@ -11,8 +12,6 @@
 namespace lockscope {
 
 namespace {
-
-using RejectedPurpose = ProgramRejection::Purpose;
 
 bool isFailedStep(const ProgramStep& step)
 {
@@ -36,36 +35,22 @@ bool isRejectedStep(const ProgramStep& step)
     return isUnsupportedStep(step) || (isFailedStep(step) && !mayBeIntended && !reply.contains("OOM "));
 }
 
-/// The command has had no effect, so only its spelling is left.
-RejectedPurpose purposeOfRejected(const ProgramStep& step, const ProgramKey& key)
-{
-    if (!step.stateBefore(key))
-        return RejectedPurpose::Acquisition;
-
-    const bool deletes = step.mayDelete.contains(key.name);
-    const bool renews = step.mayRenew.contains(key.name);
-    if (deletes == renews)
-        return RejectedPurpose::Unknown;
-    return deletes ? RejectedPurpose::Release : RejectedPurpose::Renewal;
-}
-
-bool hasFallback(const ProgramRejection& rejection, const ProgramSteps& steps, qsizetype rejected)
+// The command has had no effect, so only its spelling says whether it was to release or to renew the lock. A renewal
+// may set the expiry time that the key already has, if it follows within a millisecond.
+bool hasFallback(const ProgramRejection& rejection, const ProgramTrace& trace)
 {
     const ProgramKey& key = rejection.key;
-    if (rejection.purpose == RejectedPurpose::Acquisition)
-        return std::ranges::any_of(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    if (rejection.isAttempt)
+        return !trace.acquisitionsOf(key).isEmpty();
 
-    const ProgramSteps later = steps.mid(rejected + 1);
-    for (const ProgramStep& step : later) {
-        // A renewal may set the expiry time that the key already has, if it follows within a millisecond.
-        const bool endsHold = step.releases(key);
-        const bool writes = step.changes(key)
-            || (step.names(key) && (step.hasWriteCommand || step.mayCompare) && step.hasSucceeded()
-                && rejection.purpose == RejectedPurpose::Renewal);
-        if (rejection.purpose == RejectedPurpose::Release ? endsHold || step.shortens(key) : writes)
-            return !endsHold || rejection.purpose != RejectedPurpose::Renewal;
-    }
-    return false;
+    const bool deletes = rejection.step.mayDelete.contains(key.name);
+    const bool renews = rejection.step.mayRenew.contains(key.name);
+    return std::ranges::any_of(trace.between(rejection.step.sentAt()).steps, [&](const ProgramStep& step) {
+        if (deletes == renews)
+            return step.changes(key);
+        const bool endsHold = step.releases(key) || (deletes && step.shortens(key));
+        return deletes ? endsHold : step.mayWrite(key) && step.hasSucceeded() && step.stateAfter(key);
+    });
 }
 
 /// A script that does not compile is rejected before its call names a key, so any key that stays may have needed it.
@@ -75,15 +60,15 @@ QList<ProgramRejection> rejectionsOfScriptLoad(const ProgramTrace& trace)
         const bool isLoad = step.name() == "SCRIPT" || step.name() == "FUNCTION";
         return isLoad && isFailedStep(step) && step.reply().contains("Error compiling");
     };
-    const auto load = std::ranges::find_if(trace.steps, isRejectedLoad);
-    if (load == trace.steps.end())
+    const ProgramStep* const load = findWhere(trace.steps, isRejectedLoad);
+    if (!load)
         return {};
 
     const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
     QList<ProgramRejection> found;
     for (const QList<ProgramKey> keys = trace.createdKeys().mid(0, mostComparedKeys); const ProgramKey& key : keys) {
         if (!releases.contains(key))
-            found.append({ key, *load, RejectedPurpose::Release });
+            found.append({ key, *load });
     }
     return found;
 }
@@ -94,9 +79,8 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
 {
     QList<ProgramRejection> found;
     QSet<QByteArray> shapes;
-    for (qsizetype i = 0; i < trace.steps.size() && shapes.size() < mostComparedKeys; ++i) {
-        const ProgramStep& step = trace.steps[i];
-        if (!isRejectedStep(step) || shapes.contains(step.shape))
+    for (const ProgramStep& step : trace.steps) {
+        if (!isRejectedStep(step) || shapes.contains(step.shape) || shapes.size() == mostComparedKeys)
             continue;
 
         for (const QByteArray& name : step.keys) {
@@ -106,8 +90,8 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
                 continue;
 
             shapes.insert(step.shape);
-            const ProgramRejection rejection { key, step, purposeOfRejected(step, key) };
-            if (!hasFallback(rejection, trace.steps, i))
+            const ProgramRejection rejection { key, step, !step.stateBefore(key) };
+            if (!hasFallback(rejection, trace))
                 found.append(rejection);
         }
     }
@@ -116,16 +100,9 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
 
 std::optional<ProgramRejection> ProgramRejection::ofRival(const ProgramTrace& trace, const ProgramKey& key)
 {
-    std::optional<ProgramRejection> found;
-    for (const ProgramStep& step : trace.steps) {
-        if (!step.names(key))
-            continue;
-        if (isUnsupportedStep(step))
-            found = ProgramRejection { key, step };
-        else
-            found.reset();
-    }
-    return found;
+    const ProgramSteps steps = trace.stepsOn(key);
+    const bool isRejected = !steps.isEmpty() && isUnsupportedStep(steps.last());
+    return isRejected ? std::optional(ProgramRejection { key, steps.last() }) : std::nullopt;
 }
 
 QString ProgramRejection::text(const ProgramTrace& trace, const QString& server, const ProgramSecrets& secrets) const

@@ -9,11 +9,9 @@ namespace lockscope {
 /// A command that the private server rejected, and that the run did not replace with another. A newer server may run
 /// it, so its effect is unknown. No I/O. A value.
 struct ProgramRejection {
-    enum class Purpose : quint8 { Acquisition, Renewal, Release, Unknown };
-
     ProgramKey key {};
     ProgramStep step {};
-    Purpose purpose = Purpose::Unknown;
+    bool isAttempt = false; ///< the key was absent
 
     /// For an undisturbed run: the rejected attempts to acquire a key, and the rejected commands on a held one.
     [[nodiscard]] static QList<ProgramRejection> allOf(const ProgramTrace& trace);

@@ -2,7 +2,6 @@
 #include "lab/programs/programrun.h"
 
 #include "base/text/globpattern.h"
-#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
@@ -57,14 +56,6 @@ bool isProgramsOwnKey(const ProgramConfig& config, const ProgramKey& key)
     return !belongsToBroker(key) || std::ranges::any_of(config.matches, names);
 }
 
-Task<> resetProgramServer(ProgramContext& context)
-{
-    if (context.startsEmpty)
-        co_await context.sandbox.removeAll();
-    co_await context.sandbox.skipTime();
-    co_await context.sandbox.remove(context.createdKeys + std::exchange(context.placedKeys, {}).values());
-}
-
 ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     : m_context(context)
     , m_proxy(context.sandbox.specs(), [&trial = context.trial] { trial.wake(); })
@@ -78,12 +69,22 @@ ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     m_proxy.acceptAnyLogin();
 }
 
-Task<> ProgramRun::start()
+Task<> ProgramRun::start(Leftovers leftovers)
 {
     Trial& trial = m_context.trial;
     if (m_context.runs >= m_context.budget.runs)
         co_await trial.notTested(
             StressText::tr("The test reached its limit of %1 runs. Select fewer keys.").arg(m_context.budget.runs));
+
+    co_await m_context.sandbox.skipTime();
+    if (leftovers == Leftovers::Removed) {
+        if (m_context.startsEmpty)
+            co_await m_context.sandbox.removeAll();
+        const QList<ProgramKey> keys = m_context.createdKeys + std::exchange(m_context.placedKeys, {}).values();
+        for (const ProgramKey& key : keys)
+            co_await m_context.sandbox.remove(key);
+    }
+
     const Status listening = m_proxy.listen(m_context.config.redisPort);
     if (!listening)
         co_await trial.notTested(StressText::tr("The sandbox failed: %1").arg(listening.error().detail));
@@ -234,11 +235,15 @@ Task<bool> ProgramRun::next()
             m_trace.triggerFailure = m_trigger->exitCode();
         kill();
         if (m_workPattern.isTooSlow())
-            co_await m_context.trial.notTested(textForProgram(
-                StressText::tr("The pattern of --work backtracks too much on the program's output. Simplify the "
-                               "regular expression, and avoid nested repetitions such as (a+)+."),
-                StressText::tr("The pattern in “Work” backtracks too much on the program's output. Simplify the "
-                               "regular expression, and avoid nested repetitions such as (a+)+.")));
+            co_await m_context.trial.notTested(
+                StressText::tr("The pattern of the work backtracks too much on the program's output. Simplify the "
+                               "regular expression, and avoid nested repetitions such as (a+)+."));
+
+        const QList<ProgramKey> keys = m_context.createdKeys.mid(0, m_isUndisturbed ? mostComparedKeys : 0);
+        for (const ProgramKey& key : keys) {
+            const KeySnapshot left = co_await m_context.sandbox.read(key);
+            m_trace.left.insert(key, left);
+        }
         co_return false;
     }
 
@@ -312,19 +317,6 @@ Task<> ProgramRun::pass()
     record();
 }
 
-// Before Redis 7, a snapshot reads the clock too.
-Task<bool> ProgramRun::passAndWatchClock()
-{
-    ProgramSandbox& sandbox = m_context.sandbox;
-    m_step.before = co_await sandbox.read(m_step.database, m_step.keys);
-    const QByteArray earlier = co_await sandbox.clockReadings();
-    co_await forward();
-    const QByteArray later = co_await sandbox.clockReadings();
-    m_step.after = co_await sandbox.read(m_step.database, m_step.keys);
-    record();
-    co_return earlier != later;
-}
-
 void ProgramRun::fail(StepProxy::Failure failure) { send(failure); }
 
 void ProgramRun::record()
@@ -349,24 +341,25 @@ void ProgramRun::record()
     }
 }
 
-Task<> ProgramRun::finish()
+Task<bool> ProgramRun::runUpTo(StepTest isDue)
 {
     for (;;) {
         const bool hasStep = co_await next();
-        if (!hasStep)
-            co_return;
+        if (!hasStep || isDue(m_step))
+            co_return hasStep;
         co_await pass();
     }
 }
 
-Task<bool> ProgramRun::killWhenHolding(ProgramKey key)
+Task<bool> ProgramRun::finish(StepTest isLast)
 {
     for (;;) {
-        const bool hasStep = co_await next();
-        if (!hasStep)
+        if (!m_isStepWaiting)
+            co_await next();
+        if (!m_isStepWaiting)
             co_return false;
         co_await pass();
-        if (m_step.acquires(key)) {
+        if (isLast && isLast(m_step)) {
             kill();
             co_return true;
         }

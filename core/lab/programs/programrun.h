@@ -53,31 +53,33 @@ struct ProgramContext {
 /// False for a key of a queue library, unless a pattern of `config` names it. A leading wildcard alone names nothing.
 [[nodiscard]] bool isProgramsOwnKey(const ProgramConfig& config, const ProgramKey& key);
 
-/// Frees every possible lock, so that the next run is not affected by an earlier experiment.
-Task<> resetProgramServer(ProgramContext& context);
-
 /// One run of a program behind its own proxy. The schedule passes or fails its steps one at a time, so every change of
 /// a key belongs to one step. One thread.
 class ProgramRun {
 public:
+    using StepTest = std::function<bool(const ProgramStep&)>;
+    /// The possible locks without a TTL that the last run has left.
+    enum class Leftovers : quint8 { Removed, Kept };
+
     ProgramRun(ProgramContext& context, ProgramPlan plan);
 
-    /// Waits for the next step; the first call starts the program. Returns false once the run has exited, or was killed
-    /// at one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of the work is too
+    /// Lets every TTL elapse, so that no earlier experiment affects the run, and starts the program.
+    Task<> start(Leftovers leftovers = Leftovers::Removed);
+    /// Waits for the next step; the first call implies start(). Returns false once the run has exited, or was killed at
+    /// one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of the work is too
     /// slow.
     Task<bool> next();
     /// The step that next() has announced.
     [[nodiscard]] const ProgramStep& step() const { return m_step; }
     /// Sends the step to the server, also after kill().
     Task<> pass();
-    /// Like pass(), and returns whether the step read the server's clock.
-    Task<bool> passAndWatchClock();
     void fail(StepProxy::Failure failure);
 
-    /// Passes all remaining steps.
-    Task<> finish();
-    /// Passes steps until the program has acquired the key, and then kills it. Returns whether it got that far.
-    Task<bool> killWhenHolding(ProgramKey key);
+    /// Passes the steps before the first one that `isDue`. Returns whether the run got that far.
+    Task<bool> runUpTo(StepTest isDue);
+    /// Passes the remaining steps, beginning with one that is waiting, and kills the run after one that `isLast`.
+    /// Returns whether there was one.
+    Task<bool> finish(StepTest isLast = {});
     /// Also closes the run's connections, except that of a step which has yet to be passed.
     void kill();
     /// Accepts no further connection, so that another run can use a fixed port. The open connections stay.
@@ -94,7 +96,6 @@ public:
     void copyOutputTo(ProgramReport& report) const;
 
 private:
-    Task<> start();
     [[nodiscard]] SteadyTime deadline() const
     {
         return std::min(std::max(m_pace.deadline(), m_earliestEnd), m_latestEnd);

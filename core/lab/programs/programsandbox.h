@@ -26,23 +26,27 @@ public:
     [[nodiscard]] const QString& version() const { return m_version; }
 
     Task<KeySnapshot> read(int database, QByteArrayList names);
+    Task<KeySnapshot> read(const ProgramKey& key) { return read(key.database, { key.name }); }
     /// Writes a key as it was read, with the TTL that it had left then.
-    Task<> restore(SnapshotKey key);
+    Task<QByteArrayList> restore(const SnapshotKey& key);
     using ValueChange = std::function<QByteArray(const QByteArray&)>;
     /// Changes the value of a string, each value of a hash or each score of a sorted set, and keeps the TTL.
     Task<> changeValues(ProgramKey key, ValueChange change);
-    Task<> remove(QList<ProgramKey> keys);
-    Task<> removeAll();
+    Task<QByteArrayList> remove(const ProgramKey& key) { return askIn(key.database, { "DEL", key.name }); }
+    Task<QByteArrayList> removeAll() { return askIn(0, { "FLUSHALL" }); }
     /// Removes every key that has a TTL, as if all TTLs had elapsed.
-    Task<> skipTime();
-    /// A value that changes whenever a client or a script calls TIME.
-    Task<QByteArray> clockReadings();
+    Task<QByteArrayList> skipTime();
 
 private:
-    /// The text of the reply, or of its elements.
-    Task<QByteArrayList> ask(QByteArrayList words);
-    Task<QByteArrayList> askIn(int database, QByteArrayList words);
-    Trial::End abandon(const Error& error);
+    /// The text of the reply, or of its elements. GCC 12 cannot compile an initializer list inside a coroutine.
+    template <typename... Words> Task<QByteArrayList> ask(const Words&... words)
+    {
+        return send({ QByteArray(words)... });
+    }
+    Task<QByteArrayList> send(QByteArrayList words);
+    Task<QByteArrayList> askIn(int database, const QByteArrayList& words);
+    /// Passes a handler to `request`, and waits for its call.
+    template <typename T, typename Request> Task<T> await(Request request);
 
     Trial& m_trial;
     CheckServers& m_servers;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programstep.h"
 
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 
 #include <QCryptographicHash>
@@ -18,6 +19,17 @@ constexpr int sandboxDatabases = 16;
 QByteArray stepWordDigest(const QByteArray& word)
 {
     return QCryptographicHash::hash(word, QCryptographicHash::Sha1).toHex();
+}
+
+/// The command's name, or the SHA-1 of its script, which a client may send with EVAL or with EVALSHA.
+QByteArray actionOfCommand(const QByteArrayList& words)
+{
+    constexpr qsizetype digestLength = 40;
+    const QByteArray script = words.value(1);
+    if (!isScriptCall(words.first()))
+        return words.first();
+    const bool isDigest = script.size() == digestLength && !script.contains('(');
+    return words.first() == "EVAL" && !isDigest ? stepWordDigest(script) : script.toLower();
 }
 
 /// The keys and values of MSETNX or MSETEX.
@@ -55,18 +67,19 @@ QByteArrayList keysOfStep(const QByteArrayList& words)
     return namesOnlyKeys ? words.mid(1) : possibleKeys(words);
 }
 
-SpelledWrites writesOfScript(const QByteArray& source)
+SpelledCommands commandsOfScript(const QByteArray& source)
 {
     static const QRegularExpression deletion(
         QStringLiteral(R"(['"](?:(?:h|get)?del|delex|unlink|[sz]rem)['"])"), QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression renewal(
         QStringLiteral(R"(['"]\w*(?:expire|expireat|set|setex)['"])"), QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression clock(QStringLiteral(R"(\(\s*['"](?i)time['"])"));
 
     const QString text = QString::fromLatin1(source);
-    return { text.contains(deletion), text.contains(renewal) };
+    return { text.contains(deletion), text.contains(renewal), text.contains(clock) };
 }
 
-SpelledWrites writesOfCommand(const QByteArray& name)
+SpelledCommands writesOfCommand(const QByteArray& name)
 {
     const bool deletes = name.contains("DEL") || name == "UNLINK" || name == "SREM" || name == "ZREM";
     const bool renews = name.contains("EXPIRE") || name.contains("SET") || name == "GETEX" || name == "PERSIST";
@@ -75,8 +88,8 @@ SpelledWrites writesOfCommand(const QByteArray& name)
 
 const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey& key)
 {
-    const auto found = std::ranges::find(snapshot.keys, key.name, &SnapshotKey::name);
-    return found != snapshot.keys.end() && found->database == key.database ? &*found : nullptr;
+    const SnapshotKey* const found = findBy(snapshot.keys, key.name, &SnapshotKey::name);
+    return found && found->database == key.database ? found : nullptr;
 }
 
 LockHarm harmInSnapshots(const ProgramStep& step, const ProgramKey& key)
@@ -87,14 +100,9 @@ LockHarm harmInSnapshots(const ProgramStep& step, const ProgramKey& key)
     return KeySnapshot { { *held }, step.before.requestedAt, step.before.receivedAt }.harmIn(step.after);
 }
 
-bool isPlainSet(const ProgramStep& step)
-{
-    return (step.name() == "SET" || step.name().endsWith("SETEX")) && !step.isConditional && !step.mayCompare;
-}
-
 bool overwritesWhatItReads(const ProgramStep& transaction, const ProgramStep& part)
 {
-    return isPlainSet(part) && std::ranges::any_of(transaction.commands, [&part](const auto& command) {
+    return part.isPlainSet() && std::ranges::any_of(transaction.commands, [&part](const auto& command) {
         const ProgramStep earlier { { command } };
         return earlier.isRead() && command->words.mid(1).contains(part.keys.value(0));
     });
@@ -111,6 +119,7 @@ void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
     transaction.isConditional = transaction.isConditional || part.isConditional || transaction.isSwap;
     transaction.followsRead = transaction.followsRead || part.followsRead;
     transaction.mayCompare = transaction.mayCompare || part.mayCompare;
+    transaction.mayReadClock = transaction.mayReadClock || part.mayReadClock;
     transaction.hasWriteCommand = transaction.hasWriteCommand || part.hasWriteCommand;
 }
 
@@ -139,6 +148,16 @@ bool ProgramStep::isBlocking() const
 bool ProgramStep::isRead() const
 {
     return name() == "GET" || name() == "MGET" || name() == "EXISTS" || name() == "TTL" || name() == "PTTL";
+}
+
+bool ProgramStep::readsValue() const
+{
+    return mayCompare || shape.contains("GET") || name() == "HEXISTS" || (reply().startsWith('$') && !hasNilReply());
+}
+
+bool ProgramStep::isPlainSet() const
+{
+    return (name() == "SET" || name().endsWith("SETEX")) && !isConditional && !mayCompare;
 }
 
 bool ProgramStep::hasNilReply() const
@@ -182,8 +201,7 @@ bool ProgramStep::shortens(const ProgramKey& key) const
 bool ProgramStep::changes(const ProgramKey& key) const
 {
     // Before Redis 7, two readings of one expiry time may differ, so a plain read could look like a renewal.
-    const bool canWrite = hasWriteCommand || mayCompare;
-    if (!canWrite || harmInSnapshots(*this, key) == LockHarm::Unknown)
+    if (!mayWrite(key) || harmInSnapshots(*this, key) == LockHarm::Unknown)
         return false;
     const SnapshotKey* const earlier = stateBefore(key);
     const SnapshotKey* const later = stateAfter(key);
@@ -202,42 +220,38 @@ bool ProgramStep::releasesInVain(const ProgramKey& key) const
     return mayDelete.contains(key.name) && misses(key) && !stateAfter(key);
 }
 
-// A snapshot ignores the numbers in a key without a TTL, which may count something. In a lock, they are its deadline.
+// A snapshot ignores the numbers that may count something. In a lock, a long number is a deadline or an owner.
 LockHarm ProgramStep::harmToHolder(const ProgramKey& key) const
 {
-    const LockHarm harm = harmInSnapshots(*this, key);
-    const SnapshotKey* const held = stateBefore(key);
-    if (harm != LockHarm::None || held->ttlMs >= 0)
+    if (const LockHarm harm = harmInSnapshots(*this, key); harm != LockHarm::None)
         return harm;
 
+    constexpr qsizetype longestCount = 3;
+    const SnapshotKey& held = *stateBefore(key);
     const SnapshotKey& written = *stateAfter(key);
-    if (held->type == "string" && (held->dump != written.dump || (isPlainSet(*this) && hasWritten())))
-        return LockHarm::Overwritten;
-
-    constexpr qsizetype digitsOfTime = 10;
-    const auto isLostTime = [&written](const QByteArray& number) {
-        return number.size() >= digitsOfTime && !written.numbers.contains(number);
+    const auto isLost = [&written](const QByteArray& number) {
+        return number.size() > longestCount && !written.numbers.contains(number);
     };
-    if (std::ranges::any_of(held->numbers.split(' '), isLostTime))
+    const bool isRewritten = held.type == "string" && (held.dump != written.dump || (isPlainSet() && hasWritten()));
+    if (std::ranges::any_of(held.numbers.split(' '), isLost) || (held.ttlMs < 0 && isRewritten))
         return LockHarm::Overwritten;
-    return written.ttlMs >= 0 ? LockHarm::TtlChanged : LockHarm::None;
+    return held.ttlMs < 0 && written.ttlMs >= 0 ? LockHarm::TtlChanged : LockHarm::None;
+}
+
+bool ProgramStep::harms(const ProgramKey& key) const
+{
+    return harmToHolder(key) != LockHarm::None && harmToHolder(key) != LockHarm::Unknown;
 }
 
 QByteArray ProgramStep::verbOn(const ProgramKey& key) const
 {
-    constexpr qsizetype digestLength = 40;
     QByteArray verb = mayCompare ? "?" : "";
     for (const auto& command : commands) {
         const QByteArrayList& words = command->words;
         if (!words.contains(key.name))
             continue;
 
-        const QByteArray script = words.value(1);
-        if (!isScriptCall(words.first()))
-            verb += words.first();
-        else
-            verb
-                += words.first() == "EVAL" && script.size() != digestLength ? stepWordDigest(script) : script.toLower();
+        verb += actionOfCommand(words);
         for (const char* option : { "NX", "XX", "GET" })
             verb += hasSetOption(words, option) ? option : " ";
     }
@@ -268,15 +282,13 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
     if (step.hasWriteCommand && !step.mayCompare)
         step.blindlyWritten = step.keys;
 
-    // A client may send the same script with EVAL in one run, and with EVALSHA in the next.
-    const QByteArray action = name == "EVAL" ? stepWordDigest(words.value(1))
-        : isScript                           ? words.value(1).toLower()
-                                             : name;
+    const QByteArray action = actionOfCommand(words);
     step.shape
         = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ') + step.keys.value(0) + '\n';
 
     // The source of a function is not known, so the function may do either.
-    const SpelledWrites writes = isScript ? m_scripts->value(action, { true, true }) : writesOfCommand(name);
+    const SpelledCommands writes = isScript ? m_scripts->value(action, { true, true }) : writesOfCommand(name);
+    step.mayReadClock = writes.readsClock;
     if (writes.deletes)
         step.mayDelete = step.keys;
     if (writes.renews && !needsAbsence)
@@ -296,7 +308,7 @@ void ProgramStepReader::learnScript(const QByteArrayList& words)
         return;
 
     const QByteArray source = words.value(isLoad ? 2 : 1);
-    m_scripts->insert(stepWordDigest(source), writesOfScript(source));
+    m_scripts->insert(stepWordDigest(source), commandsOfScript(source));
 }
 
 void ProgramStepReader::followReads(ProgramStep& step)
@@ -305,7 +317,7 @@ void ProgramStepReader::followReads(ProgramStep& step)
         const ProgramKey key { step.database, name };
         if (step.isRead()) {
             m_readKeys.insert(key);
-        } else if (isPlainSet(step) && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {
+        } else if (step.isPlainSet() && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {
             step.followsRead = true;
             ++m_setsAfterRead;
         }

@@ -42,6 +42,7 @@ struct ProgramStep {
     bool followsRead = false; ///< a plain SET of a key that the run has read before
     bool mayCompare = false; ///< its effect can depend on a key's value
     bool hasWriteCommand = false; ///< a script does not count
+    bool mayReadClock = false; ///< its script calls TIME
     /// Of `keys`. Empty unless the step is conditional, follows a read, or names a key that may be a lock.
     KeySnapshot before {};
     KeySnapshot after {};
@@ -57,6 +58,9 @@ struct ProgramStep {
     [[nodiscard]] bool hasWritten() const;
     /// Whether the step only asks for a key's value, existence or TTL.
     [[nodiscard]] bool isRead() const;
+    /// Whether the step, or its reply, can depend on a key's value.
+    [[nodiscard]] bool readsValue() const;
+    [[nodiscard]] bool isPlainSet() const;
 
     [[nodiscard]] bool names(const ProgramKey& key) const
     {
@@ -80,15 +84,17 @@ struct ProgramStep {
     [[nodiscard]] bool releasesInVain(const ProgramKey& key) const;
     /// Unknown if the key was absent, or may have expired.
     [[nodiscard]] LockHarm harmToHolder(const ProgramKey& key) const;
+    [[nodiscard]] bool harms(const ProgramKey& key) const;
 };
 
-/// The kinds of write that a command or a script contains. A value.
-struct SpelledWrites {
+/// What a command or a script contains. A value.
+struct SpelledCommands {
     bool deletes = false;
     bool renews = false;
+    bool readsClock = false;
 };
 /// By the SHA-1 of each script, in lower case. A run may call a script that only an earlier run has loaded.
-using ProgramScripts = QHash<QByteArray, SpelledWrites>;
+using ProgramScripts = QHash<QByteArray, SpelledCommands>;
 
 /// Turns commands into steps, and follows the database and the transaction of each connection.
 class ProgramStepReader {

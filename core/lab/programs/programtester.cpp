@@ -365,10 +365,9 @@ QString ProgramTester::obstacleOfRejections() const
         const QList<ProgramRejection> rejections = ProgramRejection::allOf(*trace);
         for (const ProgramRejection& rejection : rejections) {
             const ProgramKey& key = rejection.key;
-            const bool isAttempt = rejection.purpose == ProgramRejection::Purpose::Acquisition;
             const bool mayBeLock
                 = m_locks.contains(key) || (m_possibleLocks.contains(key) && ProgramHold::of(m_first, key).mayBeLock());
-            if ((isAttempt || mayBeLock) && isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key))
+            if ((rejection.isAttempt || mayBeLock) && isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key))
                 return rejection.text(*trace, m_serverVersion, m_secrets);
         }
     }
@@ -459,6 +458,8 @@ void ProgramTester::noteUntestedGroups()
     }
     keys += m_unexaminedKeys;
 
+    QList<ProgramKey> shared = m_second.acquiredKeys();
+    shared.removeIf([this](const ProgramKey& key) { return m_unexaminedKeys.contains(key); });
     QSet<QByteArray> known;
     for (const ProgramKey& key : std::as_const(m_locks))
         known.insert(groupPatternOf(key.name));
@@ -467,8 +468,30 @@ void ProgramTester::noteUntestedGroups()
         if (isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key) && !known.contains(group)) {
             known.insert(group);
             m_report.untestedGroups.append(group);
+            if (releases.contains(key) && shared.contains(key) && hasOwnLock() && isProgramsOwnKey(m_config, key))
+                noteDoubtfulKey(key);
         }
     }
+}
+
+// A lock that refuses nobody looks like a scratch value, so the program's other locks must not hide it.
+void ProgramTester::noteDoubtfulKey(const ProgramKey& key)
+{
+    const bool isInside = isInsideAtomicLock(key);
+    if (isInside && (!hasLockName(key) || ProgramHold::of(m_first, key).acquisition.keys.size() > 1))
+        return;
+
+    const QString text
+        = StressText::tr("Each run creates and deletes %1, but a refusal of this key was not seen to stop "
+                         "a run, so its writes were not tested.")
+              .arg(programKeyText(key.name));
+    ProgramChecks doubt(key.name, std::nullopt);
+    doubt.remark(ProgramCheck::Exclusion, StressText::tr("The key may be a lock that excludes nobody"), text,
+        StressText::tr("Make sure that the program checks the result of the acquisition."));
+    m_report.checks.removeIf([&key](const LockCheck& check) { return check.key == key.name; });
+    m_report.checks += doubt.results();
+    if (hasLockName(key) && !isInside)
+        m_blockedChecks += text;
 }
 
 bool ProgramTester::hasOwnLock() const
@@ -487,7 +510,6 @@ void ProgramTester::advise()
 
 Task<> ProgramTester::runSecond(ProgramContext& context)
 {
-    co_await resetProgramServer(context);
     ProgramRun run(context, context.plan);
     co_await run.finish();
     m_second = run.trace();
@@ -551,10 +573,9 @@ bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
 
 // A program's behavior may vary by itself, so a failure counts only if new runs repeat it. One of those runs may also
 // go wrong, so there are two chances.
-Task<QList<LockCheck>> ProgramTester::confirm(
-    ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const KeyExamination& examination)
+Task<QList<LockCheck>> ProgramTester::confirm(const KeyUnderTest& key, SchedulePositions failedPositions)
 {
-    QList<LockCheck> checks = examination.checks();
+    QList<LockCheck> checks = key.m_checks.results();
     QByteArrayList suspects;
     for (const LockCheck& check : std::as_const(checks)) {
         if (check.result == CheckResult::Failed && !m_otherServers.canExplain(check))
@@ -562,9 +583,11 @@ Task<QList<LockCheck>> ProgramTester::confirm(
     }
 
     for (int chance = 0; chance < 2 && !suspects.isEmpty(); ++chance) {
-        KeyExamination confirmation(context, hold, twin);
-        co_await confirmation.run(suspects, examination.failedPositions());
-        for (const LockCheck& check : confirmation.checks()) {
+        ProgramChecks repeated(key.m_key.name, key.m_hold.ttl());
+        const KeyUnderTest again { key.m_context, key.m_hold, key.m_twin, key.m_work, key.m_plan, repeated };
+        KeyExamination confirmation(again);
+        co_await confirmation.run(suspects, failedPositions);
+        for (const LockCheck& check : repeated.results()) {
             if (check.result == CheckResult::Failed)
                 suspects.removeAll(check.name);
         }
@@ -573,7 +596,7 @@ Task<QList<LockCheck>> ProgramTester::confirm(
     for (LockCheck& check : checks) {
         if (!suspects.contains(check.name))
             continue;
-        if (isProgramsOwnKey(m_config, hold.key))
+        if (key.m_isOwn)
             m_blockedChecks += StressText::tr("The check %1 failed once for %2, and later runs did not repeat that. "
                                               "Make sure that every run has the same work to do.")
                                    .arg(QString::fromLatin1(check.name), programKeyText(check.key));
@@ -591,17 +614,20 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     if (twin.isReleased() && !hold.isReleased())
         std::swap(hold, twin);
 
-    const bool isReadThenSet = !hold.acquisition.isConditional;
-    if (isReadThenSet && (isInsideAtomicLock(key) || !ProgramWork(m_first, m_second, key).isKnown())) {
+    const ProgramWork work(m_first, m_second, key);
+    if (!hold.acquisition.isConditional && (isInsideAtomicLock(key) || !work.isKnown())) {
         m_dataKeys.insert(key);
         co_return;
     }
 
-    KeyExamination examination(context, hold, twin);
+    const ProgramPlan plan = KeyExamination::planRuns(context, hold, twin, work);
+    ProgramChecks found(key.name, hold.ttl());
+    const KeyUnderTest tested { context, hold, twin, work, plan, found };
+    KeyExamination examination(tested);
     co_await examination.run(QByteArrayList(), SchedulePositions());
-    const QList<LockCheck> checks = co_await confirm(context, hold, twin, examination);
-    if (!examination.obstacle().isEmpty())
-        m_blockedChecks += examination.obstacle();
+    const QList<LockCheck> checks = co_await confirm(tested, examination.failedPositions());
+    if (!found.obstacle().isEmpty() && tested.m_isOwn)
+        m_blockedChecks += found.obstacle();
 
     const bool hadOwnLock = hasOwnLock();
     m_report.checks += checks;
@@ -610,13 +636,13 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         m_locks.append(key);
         m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
     }
-    m_hasSeenWork = m_hasSeenWork || (examination.showsProtectedWork() && isProgramsOwnKey(m_config, key));
+    m_hasSeenWork = m_hasSeenWork || (examination.showsProtectedWork() && tested.m_isOwn);
     reportProgress();
     if (examination.isData())
         m_dataKeys.insert(key);
     if (m_ownerAdvice.isEmpty())
         m_ownerAdvice = examination.ownerAdvice();
-    if (examination.needsWork())
+    if (examination.exclusion().needsWork())
         m_keysNeedingWork.insert(key);
 
     // The lines of a key that proves to be the first lock replace those of caches.
@@ -624,9 +650,10 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         m_report.holderLines.clear();
     const bool isStartupLock = ProgramHold::of(m_first, key).acquisition.sentAt() < m_first.triggeredAt;
     if (!isStartupLock && (!hasOwnLock() || m_locks.contains(key)))
-        addHolderLines(m_report, holderLinesOf(m_first, m_second, key, examination.linesOfRefusedRun()), m_secrets);
+        addHolderLines(
+            m_report, holderLinesOf(m_first, m_second, key, examination.exclusion().rival().lines), m_secrets);
 
-    if (examination.hasRunOutOfWork() && !m_otherServers.mayHaveQuorum(key.name))
+    if (examination.exclusion().hasRunOutOfWork() && !m_otherServers.mayHaveQuorum(key.name))
         co_await context.trial.notTested(KeyExclusion::exhaustedWorkText());
 }
 
@@ -655,7 +682,7 @@ QList<ProgramKey> ProgramTester::selectedKeys() const
 QList<ProgramKey> ProgramTester::sharedKeys() const
 {
     const QList<ProgramKey> flags = m_second.readThenSetKeys();
-    const QList<ProgramKey> created = m_second.createdKeys() + flags;
+    const QList<ProgramKey> created = m_second.acquiredKeys();
     const QSet<ProgramKey> repeated(created.begin(), created.end());
     const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
 

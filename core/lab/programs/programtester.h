@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programrun.h"
+#include "lab/programs/keyundertest.h"
+#include "lab/programs/scheduleposition.h"
 
 namespace lockscope {
-
-class KeyExamination;
 
 /// Errors: Connect, if another process listens on ProgramConfig::redisPort.
 [[nodiscard]] Status checkProgramPort(const ProgramConfig& config);
@@ -29,13 +28,13 @@ private:
     Task<> runSecond(ProgramContext& context);
     /// Repeats the second run if it misses a lock or the work.
     Task<> findSecondRun(ProgramContext& context);
-    /// The checks of `examination`. A failure that new runs do not repeat becomes a remark, and prevents a pass.
-    Task<QList<LockCheck>> confirm(
-        ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const KeyExamination& examination);
+    /// The checks of `key`. A failure that new runs do not repeat becomes a remark, and prevents a pass.
+    Task<QList<LockCheck>> confirm(const KeyUnderTest& key, SchedulePositions failedPositions);
     Task<> examine(ProgramContext& context, ProgramKey key);
     void planLaterRuns(ProgramContext& context) const;
     void noteUnexaminedKeys(const QList<ProgramKey>& examined);
     void noteUntestedGroups();
+    void noteDoubtfulKey(const ProgramKey& key);
     void advise();
 
     /// Of the first run. A key that is read and then set counts only if the printed work follows it.

@@ -1,34 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programwork.h"
 
+#include "base/projection.h"
+#include "lab/programs/otherlocks.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
-
-#include "lab/programs/otherlocks.h"
 
 namespace lockscope {
 
 namespace {
 
-ProgramLines programLinesBetween(const ProgramTrace& trace, SteadyTime from, SteadyTime to = SteadyTime::max())
-{
-    ProgramLines lines = trace.lines;
-    lines.removeIf([from, to](const ProgramLine& line) { return line.at <= from || line.at > to; });
-    return lines;
-}
-
 ProgramLines linesDuringHold(const ProgramTrace& trace, const ProgramHold& hold)
 {
-    return programLinesBetween(trace, hold.acquisition.sentAt(), hold.releasedAt());
+    return trace.between(hold.acquisition.sentAt(), hold.releasedAt()).lines;
 }
 
 QSet<QString> programWordingsOf(const ProgramLines& lines)
 {
-    QSet<QString> wordings;
-    for (const ProgramLine& line : lines)
-        wordings.insert(ProgramLineForm::of(line.comparable()).wording);
-    return wordings;
+    return mapTo<QSet<QString>>(lines, &ProgramLine::wording);
 }
 
 QSet<QString> lockReportsAmong(ProgramLines lines)
@@ -41,11 +32,10 @@ QSet<QString> lockReportsAmong(ProgramLines lines)
 ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hold)
 {
     const SteadyTime start = hold.acquisition.sentAt();
-    const QSet<QString> early = programWordingsOf(programLinesBetween(trace, SteadyTime::min(), start));
+    const QSet<QString> early = programWordingsOf(trace.between(SteadyTime::min(), start).lines);
 
-    ProgramLines lines = programLinesBetween(trace, start);
-    lines.removeIf(
-        [&early](const ProgramLine& line) { return early.contains(ProgramLineForm::of(line.comparable()).wording); });
+    ProgramLines lines = trace.between(start).lines;
+    lines.removeIf([&early](const ProgramLine& line) { return early.contains(line.wording()); });
     return lines;
 }
 
@@ -70,7 +60,7 @@ bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, Ste
 bool printsWorkAroundAcquisition(const ProgramTrace& trace, const ProgramHold& hold)
 {
     const SteadyTime from = hold.earlier.isEmpty() ? SteadyTime::min() : hold.earlier.constLast().sentAt();
-    return std::ranges::any_of(programLinesBetween(trace, from, hold.releasedAt()), &ProgramLine::matchesWork);
+    return std::ranges::any_of(trace.between(from, hold.releasedAt()).lines, &ProgramLine::matchesWork);
 }
 
 /// Whether the trigger's line only confirms that a job was handed over, as it does if no work follows.
@@ -133,6 +123,18 @@ ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, 
     }
 }
 
+std::optional<ProgramWork> ProgramWork::ofLaterHold(
+    const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, int earlierHolds)
+{
+    const ProgramSteps some = first.acquisitionsOf(key);
+    const ProgramSteps others = second.acquisitionsOf(key);
+    if (std::min(some.size(), others.size()) <= earlierHolds)
+        return std::nullopt;
+    const ProgramWork work(first.sinceRelease(key, some[earlierHolds].sentAt()),
+        second.sinceRelease(key, others[earlierHolds].sentAt()), key);
+    return work.isKnown() && !work.followsRelease() ? std::optional(work) : std::nullopt;
+}
+
 void ProgramWork::learnSigns(const ProgramLines& first, const ProgramLines& second)
 {
     const auto add = [this](const ProgramLines& lines, Numbers Sign::*run) {
@@ -164,18 +166,13 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
         m_belongsToKey = false;
 }
 
-bool ProgramWork::isSign(const ProgramLine& line) const
-{
-    return line.matchesWork && m_signs.contains(ProgramLineForm::of(line.comparable()).wording);
-}
-
 /// The first line of each wording.
 ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since) const
 {
     ProgramLines found;
     QHash<QString, Sign> missing = m_signs;
     for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && line.matchesWork && missing.remove(ProgramLineForm::of(line.comparable()).wording))
+        if (line.at > since && line.matchesWork && missing.remove(line.wording()))
             found.append(line);
     }
     return found;
@@ -196,8 +193,7 @@ bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTi
             const ProgramKey key { state.database, state.name };
             const SnapshotKey* const before = step.stateBefore(key);
             const bool isWritten = !state.parts.isEmpty() && (!before || before->dump != state.dump);
-            const bool isAtomic = step.isConditional || step.name() == "GETSET";
-            if (isWritten && (key == m_key || (isAtomic && isAcquiredLikeLock(trace, step, key))))
+            if (isWritten && (key == m_key || (step.isConditional && isAcquiredLikeLock(trace, step, key))))
                 return true;
         }
     }
@@ -209,7 +205,7 @@ WorkSighting ProgramWork::withoutSign(const ProgramTrace& trace, SteadyTime sinc
 {
     QSet<QString> missing = m_wordingsOfHold;
     for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && missing.remove(ProgramLineForm::of(line.comparable()).wording) && missing.isEmpty())
+        if (line.at > since && missing.remove(line.wording()) && missing.isEmpty())
             return { WorkSighting::Kind::Unclear, line.text };
     }
     return {};
@@ -221,8 +217,7 @@ WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) con
     if (signs.isEmpty())
         return withoutSign(trace, since);
 
-    const auto isEarlySign = [&](const ProgramLine& line) { return line.at <= since && isSign(line); };
-    const bool hasEarlySign = std::ranges::any_of(trace.lines, isEarlySign);
+    const bool hasEarlySign = appearsIn(trace, SteadyTime::min(), since);
     if (!m_belongsToKey || takesLock(trace, hasEarlySign ? SteadyTime::min() : since, signs.first().at))
         return { WorkSighting::Kind::Excused, signs.first().text };
 
@@ -254,9 +249,7 @@ WorkSighting ProgramWork::afterRefusal(const ProgramTrace& trace, const ProgramS
     // A run that finds its own token in the key may rightly take itself for the holder.
     const SteadyTime printedAt = signsAfter(trace, attempt.sentAt()).constFirst().at;
     const auto readsToken = [&](const ProgramStep& step) {
-        const bool reads = step.mayCompare || (step.reply().startsWith('$') && !step.hasNilReply())
-            || step.shape.contains("GET") || step.name() == "HEXISTS";
-        return reads && step.names(m_key) && step.sentAt() >= attempt.sentAt() && step.sentAt() < printedAt;
+        return step.readsValue() && step.names(m_key) && step.sentAt() >= attempt.sentAt() && step.sentAt() < printedAt;
     };
     const SnapshotKey* const held = attempt.stateBefore(m_key);
     const bool sharesToken = m_hasOneToken || (held && attempt.words().contains(held->parts.value(0)));
@@ -271,7 +264,7 @@ bool omitsHolderLine(
     const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused)
 {
     const auto wordingsOf = [&key](const ProgramTrace& trace) {
-        return programWordingsOf(programLinesBetween(trace, ProgramHold::of(trace, key).acquisition.sentAt()));
+        return programWordingsOf(trace.between(ProgramHold::of(trace, key).acquisition.sentAt()).lines);
     };
     return !programWordingsOf(refused).contains(wordingsOf(first) & wordingsOf(second));
 }
@@ -289,7 +282,7 @@ QStringList holderLinesOf(
     QStringList others;
     const auto add = [&](const ProgramLines& lines, bool isDuringHold) {
         for (const ProgramLine& line : lines) {
-            const QString wording = ProgramLineForm::of(line.comparable()).wording;
+            const QString wording = line.wording();
             if (!unlisted.remove(wording) || isReceiptOfJob(line, first, hold, withoutLock.contains(wording))
                 || !mayShowWork(line.comparable()))
                 continue;

@@ -26,6 +26,9 @@ class ProgramWork {
 public:
     /// Both undisturbed runs must contain an acquisition of `key`.
     ProgramWork(const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key);
+    /// Empty unless both runs print the work during that hold.
+    [[nodiscard]] static std::optional<ProgramWork> ofLaterHold(
+        const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, int earlierHolds);
 
     /// Whether both runs printed the same matching line after the acquisition.
     [[nodiscard]] bool isKnown() const { return !m_signs.isEmpty(); }
@@ -35,6 +38,8 @@ public:
     [[nodiscard]] bool followsRelease() const { return m_followsRelease; }
     /// Whether the program itself printed that line after the release, and without another lock.
     [[nodiscard]] bool isUnprotected() const { return isKnown() && m_isUnprotected && m_belongsToKey; }
+    /// False if the line belongs to a later request or to another lock.
+    [[nodiscard]] bool belongsToKey() const { return m_belongsToKey; }
     /// The longest time from the acquisition to that line.
     [[nodiscard]] SteadyTime::duration delay() const { return m_delay; }
     /// Whether holders had printed the line when their trigger ended.
@@ -58,7 +63,6 @@ private:
 
     void learnSigns(const ProgramLines& first, const ProgramLines& second);
     void learnCourse(const ProgramTrace& trace, const ProgramHold& hold);
-    [[nodiscard]] bool isSign(const ProgramLine& line) const;
     [[nodiscard]] ProgramLines signsAfter(const ProgramTrace& trace, SteadyTime since) const;
     [[nodiscard]] WorkSighting withoutSign(const ProgramTrace& trace, SteadyTime since) const;
     [[nodiscard]] bool takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/scheduleposition.h"
 
+#include "base/lookup.h"
+
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -25,67 +28,91 @@ PositionRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key
     return step.changes(key) || step.mayRenew.contains(key.name) ? PositionRole::Renewal : PositionRole::Read;
 }
 
-/// Every command on the key, however often it recurs.
-SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key, bool startsStale)
+/// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
+SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key)
 {
-    const std::optional<ProgramHold> hold = startsStale ? std::nullopt : std::optional(ProgramHold::of(model, key));
+    const std::optional<ProgramHold> hold
+        = model.start == LockStart::Free ? std::optional(ProgramHold::of(model, key)) : std::nullopt;
     SchedulePositions positions;
     QHash<std::pair<QByteArray, bool>, int> sent;
     int holds = 0;
+    bool hasStarted = hold.has_value();
     for (qsizetype i = 0; i < model.steps.size(); ++i) {
         const ProgramStep& step = model.steps[i];
         if (!step.names(key) || step.isBlocking())
             continue;
 
-        SchedulePosition position { model, i, step.verbOn(key), 0, holds, PositionRole::Attempt, startsStale };
+        SchedulePosition position { model, i, step.verbOn(key), 0, holds };
         position.repeats = sent[{ position.verb, position.followsSignal() }]++;
         if (holds > 0)
             position.role = roleAfterAcquisition(step, key, hold ? &*hold : nullptr);
-        positions.append(position);
+        if (hasStarted)
+            positions.append(position);
 
-        const bool takesOver = startsStale && holds == 0 && step.changes(key) && step.stateAfter(key)
+        const bool takesOver = !hold && holds == 0 && step.changes(key) && step.stateAfter(key)
             && step.stateAfter(key)->dump != step.stateBefore(key)->dump;
         holds += step.acquires(key) || takesOver ? 1 : 0;
+        hasStarted = hasStarted || step.stateBefore(key);
     }
     return positions;
 }
 
+/// The arguments that may be options. Any other number may count or measure something.
+QSet<QByteArray> argumentsOfModel(const ProgramTrace& model, const ProgramKey& key)
+{
+    QSet<QByteArray> arguments;
+    for (const ProgramSteps steps = model.stepsOn(key); const ProgramStep& step : steps) {
+        for (const QByteArrayList words = step.words(); const QByteArray& word : words) {
+            if (word.toDouble() <= 1 && !step.keys.contains(word))
+                arguments.insert(word);
+        }
+    }
+    return arguments;
+}
+
+/// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
+QByteArray holdOfPosition(const SchedulePosition& position, int holds)
+{
+    const ProgramTrace& model = position.model;
+    const bool isFinite = (model.exitCode || model.triggerEndedAt) && !model.signaledAt;
+    const int hold = position.earlierHolds + (position.role == PositionRole::Attempt ? 1 : 0);
+    return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
+}
+
 } // namespace
 
-SchedulePositions schedulePositionsOf(
-    const QList<ProgramTrace>& undisturbed, const ProgramTrace& stale, const ProgramKey& key)
+SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
 {
-    SchedulePositions all;
-    for (const ProgramTrace& model : undisturbed)
-        all += commandsOfModel(model, key, false);
-    all += commandsOfModel(stale, key, true);
-
+    const QSet<QByteArray> constants = argumentsOfModel(models.value(0), key) & argumentsOfModel(models.value(1), key);
     SchedulePositions distinct;
-    QSet<QByteArray> verbs;
     QSet<QByteArray> known;
-    for (qsizetype i = 0; i < all.size(); ++i) {
-        SchedulePosition position = all.at(i);
-        const SnapshotKey* const held = position.step().stateBefore(key);
-        const bool isAttempt = position.role == PositionRole::Attempt;
-        const bool isPermanent = held && held->ttlMs < 0;
-        const QByteArray command = position.verb + QByteArray::number(int(position.role)) + (isPermanent ? "!" : "");
-        const bool beginsModel = i == 0 || all.at(i - 1).model.startedAt != position.model.startedAt;
-        const QByteArray previous = beginsModel ? QByteArray() : all.at(i - 1).verb;
-        const QByteArray inContext = previous + '>' + command;
-        const QByteArray byCount
-            = command + '#' + QByteArray::number(position.repeats) + (position.startsStale ? "s" : "");
+    for (const ProgramTrace& model : models) {
+        const int holds = int(model.acquisitionsOf(key).size());
+        QByteArray previous;
+        for (const SchedulePositions all = commandsOfModel(model, key); SchedulePosition position : all) {
+            const SnapshotKey* const held = position.step().stateBefore(key);
+            QByteArrayList arguments = position.step().words();
+            arguments.removeIf([&constants](const QByteArray& word) { return !constants.contains(word); });
+            const QByteArray write
+                = position.verb + QByteArray::number(int(position.role)) + (held && held->ttlMs < 0 ? "!" : "");
+            const QByteArray command
+                = write + arguments.join(' ') + holdOfPosition(position, holds) + QByteArray::number(int(model.start));
+            const QByteArray inContext = previous + '>' + command;
+            const QByteArray byCount = command + '#' + QByteArray::number(position.repeats);
+            const bool isRepetition
+                = std::exchange(previous, position.verb) == position.verb && known.contains(command);
 
-        // Once a run has taken a stale lock over, it is a holder like any other.
-        const bool isUsual = position.startsStale && (beginsModel || (!isAttempt && verbs.contains(position.verb)));
-        const bool isRepetition = known.contains(command) && previous == position.verb;
-        if (isUsual || isRepetition || known.contains(inContext) || known.contains(byCount))
-            continue;
+            // Once a run has taken a lock over, it is a holder like any other.
+            const bool isUsual = model.start != LockStart::Free && position.earlierHolds > 0
+                && containsBy(distinct, position.verb, &SchedulePosition::verb);
+            if (isUsual || isRepetition || known.contains(inContext) || known.contains(byCount))
+                continue;
 
-        position.isRequired
-            = position.role != PositionRole::Read && position.step().mayWrite(key) && !known.contains(command);
-        known += { command, inContext, byCount };
-        verbs.insert(position.verb);
-        distinct.append(position);
+            position.isRequired
+                = position.role != PositionRole::Read && position.step().mayWrite(key) && !known.contains(write);
+            known += { write, command, inContext, byCount };
+            distinct.append(position);
+        }
     }
     return distinct;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/scheduleverdict.h"
 
+#include "base/lookup.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyschedule.h"
 #include "lab/programs/otherlocks.h"
@@ -15,32 +16,16 @@ namespace {
 
 using JudgedRole = SchedulePosition::Role;
 
-/// The part of a run that follows its last release before `time`.
-ProgramTrace traceSinceRelease(ProgramTrace trace, const ProgramKey& key, SteadyTime time)
+/// Whether the refused run did all that the model does during the hold that follows the position.
+bool repeatsHoldOfModel(const ScheduleOutcome& outcome, const ProgramKey& key)
 {
-    SteadyTime start = SteadyTime::min();
-    for (const ProgramStep& step : std::as_const(trace.steps)) {
-        if (step.sentAt() < time && step.releases(key))
-            start = step.sentAt();
-    }
-    trace.steps.removeIf([start](const ProgramStep& step) { return step.sentAt() <= start; });
-    trace.lines.removeIf([start](const ProgramLine& line) { return line.at <= start; });
-    return trace;
-}
-
-/// The work of a later hold. Empty unless both undisturbed runs print it during that hold.
-std::optional<ProgramWork> workOfLaterHold(const ProgramContext& context, const ProgramKey& key, int earlierHolds)
-{
-    QList<ProgramTrace> parts;
-    for (const ProgramTrace* trace : { &context.first, &context.second }) {
-        ProgramSteps acquisitions = trace->steps;
-        acquisitions.removeIf([&key](const ProgramStep& step) { return !step.acquires(key); });
-        if (acquisitions.size() <= earlierHolds)
-            return std::nullopt;
-        parts += traceSinceRelease(*trace, key, acquisitions.at(earlierHolds).sentAt());
-    }
-    const ProgramWork work(parts.constFirst(), parts.constLast(), key);
-    return work.isKnown() && !work.followsRelease() ? std::optional(work) : std::nullopt;
+    const ProgramTrace rest = outcome.position.model.between(outcome.position.step().sentAt());
+    const ProgramStep* const release = findWhere(rest.steps, [&key](const auto& step) { return step.releases(key); });
+    const QSet<QString> activity
+        = rest.between(SteadyTime::min(), release ? release->sentAt() : SteadyTime::max()).activityBeside(key);
+    const ProgramTrace refused = outcome.trace.between(outcome.metStep().sentAt());
+    return !activity.isEmpty() && refused.acquisitionsOf(key).isEmpty()
+        && refused.activityBeside(key).contains(activity);
 }
 
 /// Whether the write leaves the holder's name in the key, unlike one that stores a result.
@@ -57,40 +42,46 @@ const ScheduleOutcome* directMeetingOf(
     if (outcome.harm == outcome.met)
         return &outcome;
     const QByteArray verb = outcome.harmfulStep().verbOn(key);
-    const auto found = std::ranges::find_if(outcomes, [&verb](const ScheduleOutcome& other) {
+    return findWhere(outcomes, [&verb](const ScheduleOutcome& other) {
         return other.position.verb == verb && other.position.role != JudgedRole::Attempt;
     });
-    return found == outcomes.end() ? nullptr : &*found;
 }
 
-/// The run's last command before it met the other holder, among those that left the key on the server.
-const ProgramStep* lastStepOnOwnLock(const ScheduleOutcome& outcome, const ProgramKey& key)
+/// The run's last command on the key before it met the other holder.
+std::optional<ProgramStep> stepBeforeMeeting(const ScheduleOutcome& outcome, const ProgramKey& key)
 {
-    const ProgramStep* last = nullptr;
-    for (qsizetype i = 0; i < outcome.met; ++i)
-        last = outcome.trace.steps[i].stateAfter(key) ? &outcome.trace.steps[i] : last;
-    return last;
+    const ProgramSteps earlier = ProgramTrace { outcome.trace.steps.first(outcome.met) }.stepsOn(key);
+    return earlier.isEmpty() ? std::nullopt : std::optional(earlier.last());
 }
+
+QString cleanupText() { return StressText::tr("The command may only clean up a key that has expired."); }
 
 } // namespace
 
 void ScheduleVerdict::judgeFirstAttempt()
 {
     const ProgramRefusal& refusal = *m_exclusion.refusal();
+    const ProgramTrace& rival = m_exclusion.rival();
+    const auto indexIn = [](const ProgramTrace& trace, const ProgramStep& step) {
+        return std::ranges::find(trace.steps, step.commands, &ProgramStep::commands) - trace.steps.begin();
+    };
+    const ProgramStep acquisition = ProgramHold::of(m_context.second, m_key).acquisition;
+    ScheduleOutcome outcome { { m_context.second, indexIn(m_context.second, acquisition) }, rival,
+        indexIn(rival, refusal.attempt) };
+    if (!m_exclusion.stopsWork() && repeatsHoldOfModel(outcome, m_key))
+        m_exclusion.noteRepeatedWork();
     if (!refusal.harm)
         return m_checks.pass(ProgramCheck::RefusedAttempt);
 
-    const ProgramSteps& steps = m_exclusion.rival().steps;
-    const auto indexOf = [&steps](const ProgramStep& step) {
-        return std::ranges::find(steps, step.commands, &ProgramStep::commands) - steps.begin();
+    // The other holder's TTL is longer than usual.
+    const auto cutsLease = [this](const ProgramStep& step) {
+        const Milliseconds usual = m_hold.ttl().value_or(Milliseconds(0));
+        return step.releases(m_key) || (step.shortens(m_key) && step.stateAfter(m_key)->ttlMs < usual.count() / 2);
     };
-    const ScheduleOutcome outcome { {}, m_exclusion.rival(), indexOf(refusal.attempt), indexOf(*refusal.harm) };
-    const bool swapsDeadline = refusal.harm->stateBefore(m_key)->ttlMs < 0;
-    if (isOnlyCleanedUp() || (!isLease() && refusal.harm->stateAfter(m_key)))
-        m_checks.skip(ProgramCheck::RefusedAttempt,
-            StressText::tr(
-                "This key is a marker, such as a cooldown or an idempotency key, which any run may change."));
-    else if (!swapsDeadline || !isLostSwap(outcome))
+    outcome.harm = indexIn(rival, *refusal.harm);
+    if (!isLease() && std::ranges::none_of(rival.steps, cutsLease))
+        noteMarker(ProgramCheck::RefusedAttempt, !hasSameOwnerName(m_hold.token(), m_twin.token()));
+    else if (refusal.harm->stateBefore(m_key)->ttlMs >= 0 || !isLostSwap(outcome))
         judgeHarmOfRefusedRun(outcome);
 }
 
@@ -109,13 +100,14 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
         const std::optional<ProgramStep>& usualHarm = m_exclusion.refusal()->harm;
         const bool isUsualHarm = outcome.harm && usualHarm && usualHarm->shape == outcome.harmfulStep().shape;
         const bool isBlamedElsewhere = direct != &outcome && (isUsualHarm || (direct && direct->harm == direct->met));
+        const bool isBlamed = outcome.harm && !isBlamedElsewhere;
         bool hasFailed = false;
-        if (!outcome.harm || isBlamedElsewhere)
-            hasFailed = judgeWork(outcome);
-        else if (outcome.position.role == JudgedRole::Attempt)
-            hasFailed = judgeHarmOfAttempt(outcome);
-        else
+        if (outcome.position.role == JudgedRole::Attempt)
+            hasFailed = isBlamed ? judgeHarmOfAttempt(outcome) : judgeWorkOfAttempt(outcome);
+        else if (isBlamed)
             hasFailed = judgeLateHarm(outcome, outcomes);
+        else if (outcome.position.role != JudgedRole::Read)
+            judgeHarmlessWrite(outcome);
         if (hasFailed)
             failed.append(outcome.position);
     }
@@ -126,68 +118,78 @@ bool ScheduleVerdict::worksBetween(const ProgramTrace& trace, SteadyTime from, S
 {
     if (m_exclusion.stopsWork())
         return m_work.appearsIn(trace, from, to);
-    return std::ranges::any_of(trace.steps, [&](const ProgramStep& step) {
-        const bool isWork = std::ranges::count(m_exclusion.refusal()->work, step.shape, &ProgramStep::shape) > 0;
-        return isWork && step.hasWritten() && step.sentAt() > from && step.sentAt() < to;
+    return std::ranges::any_of(trace.between(from, to).steps, [&](const ProgramStep& step) {
+        return step.hasWritten() && containsBy(m_exclusion.refusal()->work, step.shape, &ProgramStep::shape);
     });
 }
 
-bool ScheduleVerdict::judgeWork(const ScheduleOutcome& outcome)
+bool ScheduleVerdict::mayWorkAfter(const ProgramTrace& trace, SteadyTime time) const
 {
-    const SchedulePosition& position = outcome.position;
-    const ProgramCheck check = checkOfRole(position.role);
-    if (position.role == JudgedRole::Attempt) {
-        const std::optional<ProgramWork> work = position.earlierHolds > 0
-            ? workOfLaterHold(m_context, m_key, position.earlierHolds)
-            : (m_exclusion.stopsWork() ? std::optional(m_work) : std::nullopt);
-        const ProgramTrace part = traceSinceRelease(outcome.trace, m_key, outcome.metStep().sentAt());
-        const WorkSighting sighting = work ? work->afterRefusal(part, outcome.metStep()) : WorkSighting();
-        if (sighting.kind == WorkSighting::Kind::Done)
-            m_exclusion.convictOfWork(outcome.metStep(), sighting);
-        else if (sighting.lacksExcuse())
-            m_exclusion.skipUnprovenWork(check, sighting);
-        return sighting.kind == WorkSighting::Kind::Done;
-    }
-    if (position.role == JudgedRole::Read)
-        return false;
+    ProgramTrace held = longestRun();
+    const ProgramHold hold = ProgramHold::of(held, m_key);
+    held = held.between(hold.acquisition.sentAt(), hold.releasedAt());
+    if (m_exclusion.stopsWork())
+        held.lines.clear();
+    const QSet<QString> omitted = held.activityBeside(m_key) - m_exclusion.rival().activityBeside(m_key);
+    return worksBetween(trace, time, SteadyTime::max())
+        || trace.between(time).activityBeside(m_key).intersects(omitted);
+}
 
-    const bool sharesName = m_exclusion.otherHolder().isNamedAfterHost() && !mayHoldTime(m_hold.token());
-    if (position.role == JudgedRole::Renewal
-        && worksBetween(outcome.trace, outcome.metStep().sentAt(), SteadyTime::max()))
+bool ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
+{
+    const int earlierHolds = outcome.position.earlierHolds;
+    const std::optional<ProgramWork> work = earlierHolds > 0
+        ? ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, earlierHolds)
+        : (m_exclusion.stopsWork() ? std::optional(m_work) : std::nullopt);
+    const ProgramTrace part = outcome.trace.sinceRelease(m_key, outcome.metStep().sentAt());
+    const WorkSighting sighting = work ? work->afterRefusal(part, outcome.metStep()) : WorkSighting();
+    if (sighting.kind == WorkSighting::Kind::Done)
+        m_exclusion.convictOfWork(outcome.metStep(), sighting);
+    else if (sighting.lacksExcuse())
+        m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, sighting);
+    else if (sighting.kind != WorkSighting::Kind::Absent || repeatsHoldOfModel(outcome, m_key))
+        m_exclusion.noteRepeatedWork();
+    return sighting.kind == WorkSighting::Kind::Done;
+}
+
+// The other holder's token has a later time and another host name, which a real successor's may not have.
+void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
+{
+    const ProgramCheck check = checkOfRole(outcome.position.role);
+    const bool hasTime = mayHoldTime(m_hold.token());
+    const bool sharesToken = hasTime ? m_hold.ttl() && m_hold.token().dump == m_twin.token().dump
+                                     : m_exclusion.otherHolder().isNamedAfterHost();
+    if (check == ProgramCheck::LateRenewal && mayWorkAfter(outcome.trace, outcome.metStep().sentAt()))
         m_checks.remark(check, StressText::tr("The work continues after a failed renewal"),
             StressText::tr("A run whose renewal found another holder's lock went on with its work."),
             StressText::tr("Check the result of each renewal, and stop the work if the lock is lost."));
-    else if (sharesName && !std::exchange(m_hasNotedHost, true))
-        m_checks.remark(check, StressText::tr("Holders on one host share a token"),
-            StressText::tr("Only the host name tells holders apart, so two instances on one host can change each "
-                           "other's lock."),
+    else if (sharesToken && !std::exchange(m_hasNotedToken, true))
+        m_checks.remark(check, StressText::tr("Holders can share a token"),
+            hasTime ? StressText::tr("Two runs wrote the same token, because only a time tells holders apart.")
+                    : StressText::tr("Only the host name tells holders apart, so two instances on one host can change "
+                                     "each other's lock."),
             StressText::tr("Add a random part to the token for each acquisition."));
     else
         m_checks.pass(check);
-    return false;
 }
 
 void ScheduleVerdict::excuse(ProgramCheck check, const ScheduleOutcome& outcome, const QString& explanation)
 {
     const QString command = m_checks.commandsText({ outcome.harmfulStep() });
-    const QString text = StressText::tr("The command [%1] changed %2 while another holder had it, so %3 is undecided.")
-                             .arg(command, m_checks.keyText(), ProgramChecks::nameOf(check))
-        + u' ' + explanation;
-    if (isProgramsOwnKey(m_context.config, m_key))
-        m_checks.block(check, text);
-    else
-        m_checks.skip(check, text);
+    m_checks.block(check,
+        StressText::tr("The command [%1] changed %2 while another holder had it, so %3 is undecided.")
+                .arg(command, m_checks.keyText(), ProgramChecks::nameOf(check))
+            + u' ' + explanation);
 }
 
 bool ScheduleVerdict::isLostSwap(const ScheduleOutcome& outcome)
 {
     const ProgramStep& swap = outcome.harmfulStep();
-    ProgramSteps later = outcome.trace.steps.mid(*outcome.harm + 1);
-    const auto retry = std::ranges::find(later, m_hold.attemptShape(), &ProgramStep::shape);
-    const SteadyTime end = retry == later.end() ? SteadyTime::max() : retry->sentAt();
-    const bool releases
-        = std::any_of(later.begin(), retry, [this](const ProgramStep& step) { return step.releases(m_key); });
-    if (!swap.isSwap || releases || worksBetween(outcome.trace, swap.sentAt(), end))
+    const ProgramTrace later = outcome.trace.between(swap.sentAt());
+    const ProgramStep* const retry = later.find(m_hold.attemptShape());
+    const SteadyTime end = retry ? retry->sentAt() : SteadyTime::max();
+    const auto releases = [&](const ProgramStep& step) { return step.sentAt() < end && step.releases(m_key); };
+    if (!swap.isSwap || std::ranges::any_of(later.steps, releases) || worksBetween(later, swap.sentAt(), end))
         return false;
 
     m_checks.remark(ProgramCheck::RefusedAttempt, StressText::tr("A run that loses a takeover overwrites the lock"),
@@ -201,32 +203,29 @@ bool ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
     constexpr ProgramCheck check = ProgramCheck::Exclusion;
     const ProgramStep& harm = outcome.harmfulStep();
     const std::optional<ProgramStep>& usualHarm = m_exclusion.refusal()->harm;
-    const bool isStale = outcome.position.startsStale;
-    if (usualHarm && usualHarm->shape == harm.shape && !isStale)
-        return false;
-    if (isStale && isLostSwap(outcome))
+    const LockStart start = outcome.position.model.start;
+    const bool isStale = start == LockStart::Stale || start == LockStart::Expiring;
+    if (isStale ? isLostSwap(outcome) : usualHarm && usualHarm->shape == harm.shape)
         return false;
     if (isStale ? harm.harmToHolder(m_key) == LockHarm::TtlChanged : !harm.followsRead)
         return judgeHarmOfRefusedRun(outcome);
 
     const WorkSighting sighting = m_work.after(outcome.trace, harm.sentAt());
-    const bool mayBeCache = !isStale && outcome.position.earlierHolds == 0 && sighting.kind != WorkSighting::Kind::Done;
+    const bool mayBeCache
+        = start == LockStart::Free && outcome.position.earlierHolds == 0 && sighting.kind != WorkSighting::Kind::Done;
     if (mayBeCache || acquiresNewLock(outcome.trace, m_context.createdKeys)) {
         excuse(check, outcome, StressText::tr("Another lock may protect this command, or the key may be a cache."));
         return false;
     }
 
-    const ProgramSteps earlier = outcome.trace.steps.mid(0, outcome.met);
-    const auto read
-        = std::find_if(earlier.rbegin(), earlier.rend(), [this](const auto& step) { return step.names(m_key); });
-    if (read != earlier.rend())
+    if (const std::optional<ProgramStep> read = stepBeforeMeeting(outcome, m_key))
         m_checks.noteCommands(programA,
             isStale ? StressText::tr("%1 finds the lock stale.") : StressText::tr("%1 finds the lock free."),
             { *read });
     m_checks.noteAcquisition(programB, m_hold.acquisition);
     m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { harm });
     if (sighting.kind == WorkSighting::Kind::Done)
-        m_exclusion.notePrintedWork(programA, sighting);
+        m_checks.notePrintedWork(programA, m_context.secrets.shown(sighting.line));
     else
         m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programB)));
     m_checks.convict(check, isStale ? Mistake::TakeoverNotAtomic : Mistake::AcquisitionNotAtomic);
@@ -242,15 +241,15 @@ bool ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
     const bool hasRead = std::ranges::any_of(earlier, [](const ProgramStep& step) {
         return (step.reply().startsWith('$') && !step.hasNilReply()) || (!step.keys.isEmpty() && !step.hasWriteCommand);
     });
-    const bool takesOver = std::ranges::any_of(
-        outcome.trace.steps.mid(outcome.met), [this](const ProgramStep& step) { return step.acquires(m_key); });
+    const bool takesOver = !outcome.trace.between(harm.sentAt()).acquisitionsOf(m_key).isEmpty();
 
     const bool isUnconditional = harm.blindlyWritten.contains(m_key.name) && !hasRead;
     const bool isHoldersCode = m_hold.shapesOfRun.contains(harm.shape);
     const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= *m_hold.ttl();
     const bool mayBeRepair = harm.stateBefore(m_key)->ttlMs < 0 && hasRead;
-    if (hasOutwaitedTtl || mayBeRepair || !(isUnconditional || (isHoldersCode && !takesOver))) {
-        excuse(check, outcome, StressText::tr("The refused run may have found that holder dead."));
+    if (isOnlyCleanedUp() || hasOutwaitedTtl || mayBeRepair || !(isUnconditional || (isHoldersCode && !takesOver))) {
+        excuse(check, outcome,
+            isOnlyCleanedUp() ? cleanupText() : StressText::tr("The refused run may have found that holder dead."));
         return false;
     }
 
@@ -291,28 +290,30 @@ bool ScheduleVerdict::isOnlyCleanedUp() const
 
 bool ScheduleVerdict::isMarkerWrite(const SchedulePosition& write)
 {
-    const ProgramCheck check = checkOfRole(write.role);
-    const bool isCleanup = isOnlyCleanedUp();
-    if (!isCleanup && (isLease() || write.role == JudgedRole::Release))
-        return false;
-
     // A response is printed after the last write of its request, wherever the work was done.
     ProgramTrace model = write.model;
     model.lines.removeIf([](const ProgramLine& line) { return line.isFromTrigger; });
     const bool hasOwner = keepsOwnerName(write.step(), m_hold)
         && (!hasSameOwnerName(m_hold.token(), m_twin.token()) || m_exclusion.otherHolder().isNamedAfterHost());
     const bool mayWorkLater = hasOwner && !m_hold.hasExited && !model.triggerEndedAt;
-    if (!isCleanup && (mayWorkLater || worksBetween(model, write.step().sentAt(), SteadyTime::max())))
+    const SteadyTime writtenAt = write.step().sentAt();
+    if (isLease() || write.role == JudgedRole::Release || mayWorkLater
+        || worksBetween(model, writtenAt, SteadyTime::max()))
         return false;
 
+    noteMarker(checkOfRole(write.role), hasOwner || mayWorkAfter(model, writtenAt));
+    return true;
+}
+
+void ScheduleVerdict::noteMarker(ProgramCheck check, bool mayBeLock)
+{
     const QString text
         = StressText::tr("This key is a marker, such as a cooldown or an idempotency key, which any run may change.");
-    if (hasOwner && !isCleanup)
-        m_checks.remark(check, StressText::tr("A former holder can extend the key"), text,
+    if (mayBeLock || hasLockName(m_key))
+        m_checks.remark(check, StressText::tr("Any run can change the key"), text,
             explainMistake(Mistake::UncheckedRenewal, {}).fix);
     else
         m_checks.skip(check, text);
-    return true;
 }
 
 bool ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes)
@@ -323,31 +324,33 @@ bool ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<
     const ProgramCheck check = isRelease ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
     if (direct && isMarkerWrite(direct->position))
         return false;
-    if (isNamedAfterPeriod(m_key.name, m_hold.ttl().value_or(Milliseconds(0)), QDateTime::currentDateTime())) {
+
+    // A key that was released, or that had a shorter TTL at first, can pass to another holder within its period.
+    const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
+    const bool lastsWholeTtl = outcome.position.step().stateBefore(m_key) && m_hold.heldState().ttlMs > ttl.count() / 2;
+    if (lastsWholeTtl && isNamedAfterPeriod(m_key.name, ttl, QDateTime::currentDateTime()))
         m_checks.skip(check, StressText::tr("The key is named after a period that ends before its TTL."));
-        return false;
-    }
-
-    const bool mayStoreResult = direct && !isRelease && !isLease() && !keepsOwnerName(direct->position.step(), m_hold);
-    if (outcome.hasReadClock || mayStoreResult) {
-        excuse(check, outcome,
-            mayStoreResult ? StressText::tr("The command may store a result, but work follows it.")
-                           : StressText::tr("The result may depend on the time that the lab skipped."));
-        return false;
-    }
-
-    convictOfLateHarm(check, outcome, outcomes);
-    return true;
+    else if (isOnlyCleanedUp())
+        excuse(check, outcome, cleanupText());
+    else if (direct && !isRelease && !isLease() && !keepsOwnerName(direct->position.step(), m_hold))
+        excuse(check, outcome, StressText::tr("The command may store a result, but work follows it."));
+    else if (harm.mayReadClock)
+        excuse(check, outcome, StressText::tr("The result may depend on the time that the lab skipped."));
+    else
+        return convictOfLateHarm(check, outcome, outcomes);
+    return false;
 }
 
-void ScheduleVerdict::convictOfLateHarm(
+bool ScheduleVerdict::convictOfLateHarm(
     ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes)
 {
     const ProgramStep& harm = outcome.harmfulStep();
     const bool isRelease = check == ProgramCheck::LateRelease;
     const bool isDirect = outcome.harm == outcome.met;
-    const ProgramStep* const previous = lastStepOnOwnLock(outcome, m_key);
-    const bool sharesToken = previous && previous->stateAfter(m_key)->dump == harm.stateBefore(m_key)->dump;
+    const std::optional<ProgramStep> previous = stepBeforeMeeting(outcome, m_key);
+    const bool sharesToken = std::ranges::any_of(outcome.trace.steps.first(outcome.met), [&](const ProgramStep& step) {
+        return step.stateAfter(m_key) && step.stateAfter(m_key)->dump == harm.stateBefore(m_key)->dump;
+    });
 
     // A read is a comparison only if a run that reads the other holder's token omits the write.
     const auto omitsWrite = [&](const ScheduleOutcome& other) {
@@ -371,18 +374,20 @@ void ScheduleVerdict::convictOfLateHarm(
     m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programB)));
 
     const bool isBlind = harm.blindlyWritten.contains(m_key.name);
-    if (!isDirect && !isBlind && !sharesToken && outcome.position.role == JudgedRole::Read)
-        return m_checks.convict(check,
-            { StressText::tr(
-                  "The program accepts whatever token it finds in Redis, so it changes the next holder's lock."),
-                StressText::tr("Keep the token that the acquisition wrote, and compare the lock with that token.") });
-
     const Mistake separate = isRelease ? Mistake::ReleaseNotAtomic : Mistake::RenewalNotAtomic;
     const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
-    if (sharesToken && !isBlind)
-        m_checks.convict(check, Mistake::SharedToken);
-    else
-        m_checks.convict(check, hasCompared ? separate : unchecked, sharesToken);
+    const Mistake mistake = sharesToken && !isBlind ? Mistake::SharedToken : (hasCompared ? separate : unchecked);
+    MistakeText text = explainMistake(mistake, {});
+    if (!isDirect && !isBlind && !sharesToken && outcome.position.role == JudgedRole::Read)
+        text = { StressText::tr(
+                     "The program accepts whatever token it finds in Redis, so it changes the next holder's lock."),
+            StressText::tr("Keep the token that the acquisition wrote, and compare the lock with that token.") };
+    else if (sharesToken && isBlind)
+        text.fix += u' '
+            + StressText::tr(
+                "Every holder writes the same value, so also generate a unique, random token for each acquisition.");
+    m_checks.convict(check, mistake, text);
+    return true;
 }
 
 } // namespace lockscope

@@ -25,20 +25,24 @@ public:
 
 private:
     // These return whether a check has failed.
-    bool judgeWork(const ScheduleOutcome& outcome);
+    bool judgeWorkOfAttempt(const ScheduleOutcome& outcome);
     bool judgeHarmOfAttempt(const ScheduleOutcome& outcome);
     bool judgeHarmOfRefusedRun(const ScheduleOutcome& outcome);
     bool judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
-    void convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
+    bool convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
 
+    void judgeHarmlessWrite(const ScheduleOutcome& outcome);
     /// Reports a write that may change any holder's key, and returns whether it is one.
     bool isMarkerWrite(const SchedulePosition& write);
+    void noteMarker(ProgramCheck check, bool mayBeLock);
     /// Whether runs delete the key only after its expiry, and it guards no printed work or lies inside another lock.
     [[nodiscard]] bool isOnlyCleanedUp() const;
     /// Whether the key is released, or renewed more than once, in an undisturbed run.
     [[nodiscard]] bool isLease() const;
     /// Whether the run printed the work, or made a write that a refused run omits.
     [[nodiscard]] bool worksBetween(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;
+    /// Also true if the run printed another line that only a holder prints, unless the user has named the work.
+    [[nodiscard]] bool mayWorkAfter(const ProgramTrace& trace, SteadyTime time) const;
     /// Reports a swap after which the run stood down, and returns whether the harm was one.
     bool isLostSwap(const ScheduleOutcome& outcome);
     /// Blocks `check`, because the harm has another explanation than a mistake.
@@ -46,7 +50,7 @@ private:
 
     KeyExclusion& m_exclusion;
     const ProgramHold& m_longest;
-    bool m_hasNotedHost = false;
+    bool m_hasNotedToken = false;
 };
 
 } // namespace lockscope

@@ -47,6 +47,10 @@ private:
     static void addSchedule();
     static void addStaleLocks();
     static void addCoverage();
+    static void addLaterHolds();
+    static void addStarts();
+    static void addHiddenWrites();
+    static void addRemarks();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -447,10 +451,10 @@ void CliStressVerdictsTest::addLateCommands()
     const QByteArray expiry = "until ((run > 2)) || { r EXISTS seen; [[ $reply == :0 ]]; }; do sleep 0.1; done;";
     const QByteArray marker
         = "acquire || exit;" + mark + "[[ $marked == +OK ]] && { echo done;" + expiry + "r DEL seen; }; release";
-    addRow("marker cleaned up inside a lock", work, marker.constData(), "0", "");
+    addRow("marker cleaned up inside a lock", work, marker.constData(), "1", "may only clean up");
     const QByteArray throttle = mark + "[[ $marked == +OK ]] && r RPUSH events 1; acquire || exit; echo done;" + expiry
         + "release; r DEL seen";
-    addRow("throttle cleaned up after the TTL", work, throttle.constData(), "0", "");
+    addRow("throttle cleaned up after the TTL", work, throttle.constData(), "1", "may only clean up");
 }
 
 void CliStressVerdictsTest::addSchedule()
@@ -538,6 +542,106 @@ void CliStressVerdictsTest::addCoverage()
         "0", "with a unique token");
 }
 
+void CliStressVerdictsTest::addLaterHolds()
+{
+    const QByteArray stage = "acquire || exit; echo done; release;";
+    const auto row = [&stage](const char* name, const QByteArray& later, const char* verdict, const char* phrase) {
+        addRow(name, "--work=done", QByteArray(stage + later).constData(), verdict, phrase);
+    };
+    row("the third hold ignores its refusal", stage + "acquire; echo done; release", "4 exclusion", "");
+    row("the second hold has a constant token", "token=busy;" + stage, "4 late_release", "the same token");
+    row("the second hold opens on errors", "acquire || [[ $reply == -* ]] || exit; echo done; release",
+        "4 acquire_error", "");
+    row("the second hold writes despite its refusal", "acquire; r RPUSH mail 1; release", "0", "does not stop");
+    row("the second hold has no TTL", "r SETNX $key $token; [[ $reply == :1 ]] || exit; r EXPIRE $key 60; release", "0",
+        "Redis never expires");
+    row("a second lock refuses nobody",
+        "r EVAL \"redis.call('SET', KEYS[1], ARGV[1], 'EX', 60)\" 1 lock:mail $token; r DEL lock:mail", "1",
+        "creates and deletes lock:mail");
+    row("a second key may be a lock", "r SET mail 1 NX EX 60; r DEL mail", "0", "creates and deletes mail");
+}
+
+void CliStressVerdictsTest::addStarts()
+{
+    const auto row = [](const char* name, const char* refused, const char* verdict, const char* phrase) {
+        const QByteArray script = "acquire || { %1; }; echo done; release"_ba.replace("%1", refused);
+        addRow(name, "--work=done", script.constData(), verdict, phrase);
+    };
+    row("a waiter sets the freed key", "r EXISTS $key; [[ $reply == :0 ]] || exit; r SET $key $token EX 60",
+        "4 exclusion", "finds the lock free");
+    row("a waiter ignores its second refusal", "r EXISTS $key; [[ $reply == :0 ]] || exit; acquire", "4 exclusion", "");
+    row("a waiter acquires the freed key", "r EXISTS $key; [[ $reply == :0 ]] && acquire || exit", "0", "no mistake");
+    row("work beside a freed key", "r EXISTS $key; [[ $reply == :0 ]] || exit", "1", "without the lock");
+    row("takeover of a lock with little TTL", "r TTL $key; [[ $reply == :? ]] && r DEL $key && acquire || exit",
+        "4 exclusion", "finds the lock stale");
+    row("a cleanup after an error", "[[ $reply == -* ]] && r DEL $key; exit", "1", "only after an error");
+
+    addRow("work beside a stale lock", "--work=done",
+        "now=$(date +%s); token=$((now + 30)):$token;"
+        "acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] && ((${reply%%:*} < now)) || exit; }; echo done; release",
+        "1", "without the lock");
+    addRow("takeover of a lock without a TTL", "--work=done",
+        "take() { r SETNX $key $token; [[ $reply == :1 ]]; };"
+        "take || { r TTL $key; [[ $reply == :-1 ]] && r DEL $key && take || exit; };"
+        "r EXPIRE $key 60; echo done; release",
+        "4 exclusion", "finds the lock stale");
+}
+
+void CliStressVerdictsTest::addHiddenWrites()
+{
+    const char* const work = "--work=done";
+    addRow("an argument disables the comparison", work,
+        "acquire || exit; for force in 0 0 1; do r EVAL \"return (ARGV[2] == '1' or redis.call('GET', KEYS[1]) == "
+        "ARGV[1]) and redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token $force; [[ $reply == :1 ]] || exit; done;"
+        "echo done; release",
+        "4 late_renewal", "");
+    addRow("a blind fallback after retries", work,
+        "acquire || exit; echo done; for _ in 1 2 3 4 5; do release; [[ $reply == :1 ]] && exit; done; r DEL $key",
+        "4 late_release", "");
+    addRow("a release by an undeclared key", work,
+        "acquire || exit; echo done; r EVAL \"redis.call('DEL', ARGV[1])\" 0 $key", "1", "does not name export");
+    addRow("a refused run shortens the key", work, "acquire || { r EXPIRE $key 1; exit; }; echo done",
+        "4 refused_attempt", "");
+    addRow("a deadline in a hash with a TTL", work,
+        "now=$(date +%s); r EVAL \"return redis.call('HSETNX', KEYS[1], 'by', ARGV[1]) == 1 and "
+        "redis.call('HSET', KEYS[1], 'end', ARGV[2]) and redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token $now;"
+        "[[ $reply == :1 ]] || exit; echo done; r HSET $key end $((now + 50));"
+        "r EVAL \"return redis.call('HGET', KEYS[1], 'by') == ARGV[1] and redis.call('DEL', KEYS[1])\" 1 $key $token",
+        "4 late_renewal", "");
+    addRow("a deletion after the release of a daily lock", work,
+        "key=job:$(($(date +%s) / 86400)); r SET $key $token NX EX 86400; [[ $reply == +OK ]] || exit; echo done;"
+        "release; r DEL $key",
+        "4 late_release", "");
+    addRow("a daemon retakes its lock blindly", "--work=done --duration=2s",
+        "acquire || exit; echo done; while sleep 0.7; do r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and "
+        "redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token; [[ $reply == :1 ]] || "
+        "{ sleep 0.7; r SET $key $token EX 60; }; done",
+        "4 late_renewal", "");
+}
+
+void CliStressVerdictsTest::addRemarks()
+{
+    const auto row = [](const char* name, const char* options, const char* script, const char* cause) {
+        addRow(name, options, script, "0", QByteArray(R"("result":"remark","cause":")"_ba + cause).constData());
+    };
+    const char* const work = "--work=done";
+    row("a refused run extends a lock", work, "acquire || { r EXPIRE $key 60; exit; }; echo done",
+        "This key is a marker");
+    row("a leader prints after a failed renewal", "",
+        "acquire || exit; for _ in 1 2; do echo mailed; r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and "
+        "redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token; done; release",
+        "A run whose renewal");
+    row("only the report of the lock is omitted", "", "acquire && echo lock acquired; echo mailed; release",
+        "A refused run makes the same");
+    row("an excuse for the work", work,
+        "acquire || r SET waiting:$run 1 NX EX 9; [[ $reply == +OK ]] || exit; echo done; release",
+        "A run that is refused the lock prints");
+    row("the date as the token", work, "token=2031-04-06; acquire && { echo done; release; }", "Two runs wrote");
+    row("the work outlasts a lock that is never released", work,
+        "r SET $key $token NX PX 300; [[ $reply == +OK ]] || exit; echo done; sleep 0.4; echo done",
+        "The lock expired");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -557,6 +661,10 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addSchedule();
     addStaleLocks();
     addCoverage();
+    addLaterHolds();
+    addStarts();
+    addHiddenWrites();
+    addRemarks();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
