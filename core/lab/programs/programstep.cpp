@@ -67,7 +67,7 @@ QByteArrayList keysOfStep(const QByteArrayList& words)
     return namesOnlyKeys ? words.mid(1) : possibleKeys(words);
 }
 
-SpelledCommands commandsOfScript(const QByteArray& source)
+SpelledCommands spellingOfScript(const QByteArray& source)
 {
     static const QRegularExpression deletion(
         QStringLiteral(R"(['"](?:(?:h|get)?del|delex|unlink|[sz]rem)['"])"), QRegularExpression::CaseInsensitiveOption);
@@ -308,7 +308,7 @@ void ProgramStepReader::learnScript(const QByteArrayList& words)
         return;
 
     const QByteArray source = words.value(isLoad ? 2 : 1);
-    m_scripts->insert(stepWordDigest(source), commandsOfScript(source));
+    m_scripts->insert(stepWordDigest(source), spellingOfScript(source));
 }
 
 void ProgramStepReader::followReads(ProgramStep& step)
