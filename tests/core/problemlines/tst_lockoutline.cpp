@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/lockcard.h"
 #include "assessment/problemtext.h"
+#include "base/durationtext.h"
+#include "locks/lockdoubts.h"
 #include "problemlines/answerentries.h"
 #include "problemlines/outlinetext.h"
 #include "problemlines/problemcells.h"
@@ -91,6 +93,9 @@ private Q_SLOTS:
     void onlyAStuckLockSuggestsARelease();
     void aRepeatedStepHasItsAgeInTheWindow();
     void theAnswerIsGoodOnlyAfterACompleteAssessment();
+    void theGreenLineEnds_data();
+    void theGreenLineEnds();
+    void aHintStaysAmongTheOpenedEntries();
     void theWorstAnswerComesFirstAndNamesItsLock();
     void onlyAWholeReleaseIsPlain();
     void aBlockedGroupIsNotAlsoQuiet();
@@ -243,6 +248,74 @@ void LockOutlineTest::theAnswerIsGoodOnlyAfterACompleteAssessment()
     QCOMPARE(watch.answers(tally).size(), 1);
     watch.report.coverage.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
     QCOMPARE(watch.answers(tally).value(1).note.sentence, u"Problems may be missed: waiters cannot be seen."_s);
+}
+
+void LockOutlineTest::theGreenLineEnds_data()
+{
+    QTest::addColumn<bool>("hasLongHold");
+    QTest::newRow("after 15 minutes") << false;
+    QTest::newRow("with a far longer hold") << true;
+}
+
+void LockOutlineTest::theGreenLineEnds()
+{
+    QFETCH(bool, hasLongHold);
+    OutlinedWatch watch;
+    LockRecord lock = *watch.hold("lock:billing");
+    watch.pass();
+
+    TracedCauses causes;
+    TraceReport trace;
+    const auto diagnose = [&] {
+        trace.isFinal = true;
+        trace.startedMs = watch.clock.wallNow().toMSecsSinceEpoch();
+        trace.contention = std::make_shared<const Contention>();
+        causes.take(trace, std::nullopt, watch.report);
+    };
+    const auto lineAfter = [&](std::chrono::seconds time) {
+        watch.pass(time);
+        causes.follow(watch.trends);
+        const ActivityTable activity;
+        AnswerReading reading { watch.outline, watch.report, activity,
+            { .state = ProblemTally::State::Complete, .groups = { .working = 1 } }, watch.trends.groups(), causes };
+        reading.nowMs = watch.clock.wallNow().toMSecsSinceEpoch();
+        return answerEntries(reading).constFirst().note;
+    };
+    diagnose();
+    const AnswerNote green = lineAfter(hasLongHold ? 10s : 899s);
+    QVERIFY(green.isAllClear);
+    QCOMPARE(green.sentence, u"The diagnosis ended at %1."_s.arg(wallSecondText(trace.startedMs)));
+
+    if (hasLongHold) {
+        auto doubts = std::make_shared<LockDoubts>();
+        doubts->usualHoldMs = 40;
+        doubts->usualHolds = 100;
+        lock.extras.set(&LockExtras::doubts, doubts);
+        watch.locks->store(lock);
+    }
+    const AnswerNote ended = lineAfter(1s);
+    QVERIFY(!ended.isAllClear
+        && ended.sentence.contains(hasLongHold ? u"lock:billing had been held far longer" : u"out of date"));
+
+    // Only the next diagnosis makes the line green again.
+    lock.extras.set(&LockExtras::doubts, nullptr);
+    watch.locks->store(lock);
+    QVERIFY(!lineAfter(1s).isAllClear);
+    diagnose();
+    QVERIFY(lineAfter(1s).isAllClear);
+}
+
+void LockOutlineTest::aHintStaysAmongTheOpenedEntries()
+{
+    QList<AnswerEntry> entries(7, { AnswerRank::Warning });
+    entries += AnswerEntry { AnswerRank::WarningHint };
+    entries += AnswerEntry { AnswerRank::LeftOut };
+
+    const QList<AnswerEntry> opened = withTimelineLink(withHintsOpened(entries));
+    QCOMPARE(opened.size(), mostOpenedAnswers + 1);
+    QVERIFY(opened.at(3).rank == AnswerRank::Warning && opened.at(4).rank == AnswerRank::WarningHint);
+    QVERIFY(opened.last().note.target == AnswerNote::Target::Timeline);
+    QCOMPARE(withTimelineLink(entries.mid(0, 5)).size(), 5);
 }
 
 void LockOutlineTest::theWorstAnswerComesFirstAndNamesItsLock()

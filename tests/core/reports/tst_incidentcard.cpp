@@ -162,9 +162,9 @@ void IncidentCardTest::anAlertIsAStateOfItsIncident()
 
     ProblemListEntry ended = entryOf(abandonedLocks(1));
     ended.alerts = entry.alerts;
-    const QString endedState = incidentRow(ended, m_report, incident.lastSeenMs).alertState;
-    QVERIFY2(
-        endedState.startsWith(u"Ended") && endedState.endsWith(u" · alert not yet resolved"), qPrintable(endedState));
+    const IncidentRow endedRow = incidentRow(ended, m_report, incident.lastSeenMs);
+    QVERIFY2(endedRow.state.startsWith(u"Ended"), qPrintable(endedRow.state));
+    QCOMPARE(endedRow.alertState, u"alert not yet resolved"_s);
 
     alert.silenced.emplace();
     QCOMPARE(state(), u"Ongoing · silenced"_s);
