@@ -662,6 +662,26 @@
         <source>The lock was not acquired.</source>
         <translation>未获取该锁。</translation>
     </message>
+    <message>
+        <source>plain (redis-py and most other libraries)</source>
+        <translation>plain（redis-py 及大多数其他锁组件）</translation>
+    </message>
+    <message>
+        <source>&amp;Reason:</source>
+        <translation>原因(&amp;R)：</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>optional, for the audit log</source>
+        <translation>可选，记入审计日志</translation>
+    </message>
+    <message>
+        <source>Wait longer, or contact the holder.</source>
+        <translation>请延长等待时间，或联系持有者。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActChoice</name>
@@ -2465,10 +2485,6 @@
         <translation>另一个进程已在评估 %1 的告警</translation>
     </message>
     <message>
-        <source>there are more than %1 rules</source>
-        <translation>规则超过 %1 条</translation>
-    </message>
-    <message>
         <source>a condition must be a single word. Only the following conditions accept a number: renewals-missed, waiters, lease-expired, more-than and fewer-than</source>
         <translation>条件必须是一个单词；只有 renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后面可以跟数字</translation>
     </message>
@@ -2582,8 +2598,46 @@
         <translation>部分可能卡住的锁（共 %1 个）尚未匹配任何告警规则。要列出它们，请按“stuck:”筛选锁。</translation>
     </message>
     <message>
-        <source>Number of locks held for more than a minute: %1. Diagnose can tell whether their holders are stuck or just busy.</source>
-        <translation>持有超过一分钟的锁数量：%1。“诊断”可以判断其持有者是卡住了还是只是繁忙。</translation>
+        <source>there are more than %1 rules, including the default rules</source>
+        <translation>规则超过 %1 条（含默认规则）</translation>
+    </message>
+    <message>
+        <source>&apos;keys&apos; must be short or whole</source>
+        <translation>&apos;keys&apos; 必须是 short 或 whole</translation>
+    </message>
+    <message>
+        <source>Number of locks held for more than a minute: %1. Their holders may be stuck or just busy.</source>
+        <translation>持有超过一分钟的锁：%1 个。其持有者可能已卡住，也可能只是繁忙。</translation>
+    </message>
+    <message>
+        <source>A release command would reveal the lock&apos;s short value, so run diagnose to get one.</source>
+        <translation>释放命令会泄露该锁的短值，请运行 diagnose 来获取释放命令。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert rules have errors and are not evaluated: %1</source>
+        <translation>
+            <numerusform>%n 条告警规则有错误，不会被评估：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Fix the rules file, and test it with lockscope-cli alerts --check.</source>
+        <translation>%1。请修复规则文件，并用 lockscope-cli alerts --check 检查。</translation>
+    </message>
+    <message>
+        <source>The recorder cannot save its data</source>
+        <translation>录制器无法保存数据</translation>
+    </message>
+    <message>
+        <source>%1. Hooks still receive alerts, but the history has a gap, and a restart may repeat alerts.</source>
+        <translation>%1。钩子仍会收到告警，但历史会出现缺口，重启后可能重复告警。</translation>
+    </message>
+    <message>
+        <source>All alert rules are evaluated again</source>
+        <translation>所有告警规则已恢复评估</translation>
+    </message>
+    <message>
+        <source>The recorder saves its data again</source>
+        <translation>录制器已恢复保存数据</translation>
     </message>
 </context>
 <context>
@@ -2771,10 +2825,6 @@
         <translation>%1 大部分时间都被持有，主要是因为少数几次持有耗时约 %2，而不是 %3。</translation>
     </message>
     <message>
-        <source>All locks were last traced at %1.</source>
-        <translation>上次追踪所有锁的时间是 %1。</translation>
-    </message>
-    <message>
         <source>Diagnose</source>
         <translation>诊断</translation>
     </message>
@@ -2785,6 +2835,30 @@
     <message>
         <source>%1 is held most of the time, mostly by a few holds of at least %2 instead of %3.</source>
         <translation>%1 大部分时间都被持有，主要是因为少数几次持有耗时至少 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 had been held far longer than usual. The diagnosis ended at %3.</source>
+        <translation>在 %1，%2 的持有时间已远超平常。诊断结束于 %3。</translation>
+    </message>
+    <message>
+        <source>The diagnosis that ended at %1 is out of date.</source>
+        <translation>结束于 %1 的诊断已过时。</translation>
+    </message>
+    <message>
+        <source>The diagnosis ended at %1.</source>
+        <translation>诊断结束于 %1。</translation>
+    </message>
+    <message>
+        <source>Evictions</source>
+        <translation>淘汰</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>The Incidents page lists all current findings, and the past ones.</source>
+        <translation>“事件”页列出了所有当前和过去的发现。</translation>
     </message>
 </context>
 <context>
@@ -3753,10 +3827,6 @@
         <translation>锁已持有至少 %1，且未找到其任务。</translation>
     </message>
     <message>
-        <source>That time is unproven.</source>
-        <translation>该时长未经证实。</translation>
-    </message>
-    <message>
         <source>The lock has been held for at least %1, with no sign of its holder.</source>
         <translation>锁已持有至少 %1，没有持有者的活动迹象。</translation>
     </message>
@@ -4434,10 +4504,6 @@
         <translation>另外</translation>
     </message>
     <message>
-        <source>Check whether the application uses this key as a lock, because its value may be an ID. If it is a lock, mark it as one.</source>
-        <translation>此键的值可能是 ID，请检查应用是否将其用作锁。如果是锁，请将其标记为锁。</translation>
-    </message>
-    <message>
         <source>The other keys may be permanent claims, such as unique names. If they are locks, declare their group as a mutex.</source>
         <translation>其他键可能是永久占用，例如唯一名称。如果它们是锁，请将其分组声明为互斥锁。</translation>
     </message>
@@ -4702,6 +4768,48 @@
         <source>Its process renews other locks</source>
         <translation>其进程仍在为其他锁续期</translation>
     </message>
+    <message>
+        <source>A release command would reveal the lock&apos;s short value, so run diagnose to get one.</source>
+        <translation>释放命令会泄露该锁的短值，请运行 diagnose 来获取释放命令。</translation>
+    </message>
+    <message>
+        <source>Check whether the work outlasts the TTL.</source>
+        <translation>请检查工作耗时是否超过 TTL。</translation>
+    </message>
+    <message>
+        <source>More than %1 keys have similar names.</source>
+        <translation>名称相似的键超过 %1 个。</translation>
+    </message>
+    <message>
+        <source>The hold may be younger, because its start was not observed.</source>
+        <translation>未观察到此次持有的开始，因此实际持有时间可能更短。</translation>
+    </message>
+    <message>
+        <source>Suggested commands omit the password command, so add it with --password-command.</source>
+        <translation>建议的命令不含密码命令，请用 --password-command 添加。</translation>
+    </message>
+    <message>
+        <source>Possible lock, too recent to judge: %1</source>
+        <translation>疑似锁，时间太短，无法判断：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The server evicted %n keys during the diagnosis.</source>
+        <translation>
+            <numerusform>诊断期间，服务器淘汰了 %n 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n known locks vanished.</source>
+        <translation>
+            <numerusform>%n 个已知的锁消失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other holds ended by a release or an eviction.</source>
+        <translation>
+            <numerusform>另有 %n 次持有因释放或淘汰而结束。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -4905,13 +5013,13 @@
         <source>The lock changed hands after its value was saved</source>
         <translation>保存锁的值之后持有者发生了变化</translation>
     </message>
+    <message>
+        <source>failed: %1</source>
+        <translation>失败：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditDetails</name>
-    <message>
-        <source>any</source>
-        <translation>任意</translation>
-    </message>
     <message>
         <source>%1, found %2</source>
         <translation>%1，实际为 %2</translation>
@@ -5023,6 +5131,10 @@
     <message>
         <source>restores entry %1</source>
         <translation>恢复条目 %1</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
     </message>
 </context>
 <context>
@@ -5358,12 +5470,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>请选择要恢复的锁</translation>
     </message>
     <message>
-        <source>Locks that have had another holder since the release start unchecked.</source>
-        <translation>释放后有过其他持有者的锁默认不勾选。</translation>
+        <source>Locks that have had another holder since the release are skipped.</source>
+        <translation>释放后有过其他持有者的锁将被跳过。</translation>
     </message>
     <message>
-        <source>Restore such a lock only if its original holder is still running and can safely continue.</source>
-        <translation>仅当原持有者仍在运行且可以安全继续时，才恢复这样的锁。</translation>
+        <source>To restore such a lock, select its entry in the audit log, and type the confirmation.</source>
+        <translation>如要恢复这样的锁，请在审计日志中选择其条目，并输入确认内容。</translation>
     </message>
 </context>
 <context>
@@ -7266,12 +7378,6 @@ are recorded here before any command is sent to the server.</source>
             <numerusform>已排除：%n 个匹配但可能不是锁的键（使用 --possible 可包含这些键）</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
-        <translation>
-            <numerusform>已排除：%n 个匹配的疑似锁，其值看起来像数据（%1）。--possible 不包含这类键。要释放其中一个，请传入其 KEY 并加上 --any-token</numerusform>
-        </translation>
-    </message>
     <message>
         <source>listed locks that could also be data: %1. A force-release by pattern or filter includes them only with --possible</source>
         <translation>列出的锁中也可能是数据的：%1 个。按模式或筛选条件强制释放时，只有加上 --possible 才会包含这些锁</translation>
@@ -8033,10 +8139,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>要执行的操作：release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；另见 --ttl</translation>
     </message>
     <message>
-        <source>new TTL, for actions that set one</source>
-        <translation>新的 TTL，用于需要设置 TTL 的操作</translation>
-    </message>
-    <message>
         <source>watch demo locks on a temporary local server</source>
         <translation>在临时的本地服务器上监视演示锁</translation>
     </message>
@@ -8730,10 +8832,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>this server is saved as the production connection &apos;%1&apos;, but production safeguards apply only with --connection or --environment production</source>
-        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护措施才会生效</translation>
-    </message>
-    <message>
         <source>d diagnose</source>
         <translation>d 诊断</translation>
     </message>
@@ -8770,10 +8868,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>import connections (without passwords) from an export file; supports RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM and the output of connections --json</source>
         <translation>从导出文件导入连接（不含密码）；支持 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 以及 connections --json 的输出</translation>
-    </message>
-    <message>
-        <source>exit with code 5 if any finding has warning or critical severity</source>
-        <translation>发现警告或严重级别的问题时，以退出码 5 退出</translation>
     </message>
     <message>
         <source>the diagnosis continues without MONITOR, because no terminal is available for confirmation (add --yes to allow MONITOR)</source>
@@ -9268,10 +9362,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>grouping for the --stats results (default: lock)</source>
         <translation>--stats 结果的分组方式（默认：lock）</translation>
-    </message>
-    <message>
-        <source>anonymize keys, holders and servers in the --out file</source>
-        <translation>与 --out 配合使用：对键、持有者和服务器进行匿名化</translation>
     </message>
     <message>
         <source>a single snapshot cannot show renewals. Add --duration 30s to watch the locks before they are listed</source>
@@ -10215,10 +10305,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>警告：--db 为空，将使用连接的默认数据库</translation>
     </message>
     <message>
-        <source>this was another client&apos;s hold, and it cannot be restored: %1</source>
-        <translation>这是其他客户端持有的锁，且无法恢复：%1</translation>
-    </message>
-    <message>
         <source>this was another client&apos;s hold; to undo: %1</source>
         <translation>这是其他客户端持有的锁；如需撤销：%1</translation>
     </message>
@@ -10383,6 +10469,80 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>These holders may have begun other jobs. Include all their locks anyway? Type yes: </source>
         <translation>这些持有者可能已开始其他任务。仍要包含它们的所有锁吗？请输入 yes：</translation>
+    </message>
+    <message numerus="yes">
+        <source>left out: %n matching possible locks that are probably data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
+        <translation>
+            <numerusform>已跳过：%n 个很可能是数据的匹配疑似锁（%1）。--possible 不包含这类键。要释放其中一个，请传入其 KEY 并加上 --any-token</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>new TTL, for actions that set one; hand-back also accepts never</source>
+        <translation>新的 TTL，用于需要设置 TTL 的操作；hand-back 还接受 never</translation>
+    </message>
+    <message>
+        <source>--act %1 needs a time, such as --ttl 5m; only hand-back accepts --ttl never</source>
+        <translation>--act %1 需要一个时长，例如 --ttl 5m；只有 hand-back 接受 --ttl never</translation>
+    </message>
+    <message>
+        <source>--ttl TIME, or --ttl never for a lock that must not expire</source>
+        <translation>--ttl TIME（锁不应过期时用 --ttl never）</translation>
+    </message>
+    <message>
+        <source>--holder cannot match a value of four to eight digits: it may be a login code, so no fingerprint of it is recorded. Search for the lock&apos;s key instead</source>
+        <translation>--holder 无法匹配四到八位数字的值：它可能是登录验证码，因此不会记录其指纹。请改为搜索锁的键</translation>
+    </message>
+    <message>
+        <source>anonymize keys, holders, fingerprints and servers in the --out file</source>
+        <translation>对 --out 文件中的键、持有者、指纹和服务器做匿名处理</translation>
+    </message>
+    <message>
+        <source>possible lock in database %1: %2</source>
+        <translation>数据库 %1 中的疑似锁：%2</translation>
+    </message>
+    <message>
+        <source>possible lock: %1</source>
+        <translation>疑似锁：%1</translation>
+    </message>
+    <message>
+        <source>this server is saved as the production connection &apos;%1&apos;, so stress tests are not allowed. Use --uri sandbox: instead, or --environment staging if the server is not in production</source>
+        <translation>此服务器已保存为生产连接“%1”，因此不允许压力测试。请改用 --uri sandbox:；如果该服务器不在生产环境中，请使用 --environment staging</translation>
+    </message>
+    <message>
+        <source>--ttl %1 needs a unit: use --ttl %1s for seconds, or --ttl %1ms for milliseconds</source>
+        <translation>--ttl %1 需要单位：秒请用 --ttl %1s，毫秒请用 --ttl %1ms</translation>
+    </message>
+    <message>
+        <source>warning: this was another client&apos;s hold, and it cannot be restored: %1</source>
+        <translation>警告：这是另一个客户端的持有，且无法恢复：%1</translation>
+    </message>
+    <message>
+        <source>enough memory is free again, so Lockscope no longer polls to protect it</source>
+        <translation>可用内存已恢复充足，Lockscope 不再为保护内存而轮询</translation>
+    </message>
+    <message>
+        <source>this server is saved as the production connection &apos;%1&apos;, but %2 needs --arm only with --connection or --environment production</source>
+        <translation>此服务器已保存为生产连接“%1”，但 %2 仅在使用 --connection 或 --environment production 时才需要 --arm</translation>
+    </message>
+    <message>
+        <source>this server is saved as the production connection &apos;%1&apos;</source>
+        <translation>此服务器已保存为生产连接“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is a short form, and Lockscope cannot scan all keys for it. Pass the whole key</source>
+        <translation>%1 是键的缩写形式，但 Lockscope 无法扫描全部键来查找它。请传入完整的键</translation>
+    </message>
+    <message>
+        <source>no key on the server has the short form %1. If the lock is free, pass its whole key</source>
+        <translation>服务器上没有缩写形式为 %1 的键。如果该锁空闲，请传入完整的键</translation>
+    </message>
+    <message>
+        <source>exit with code 5 if any finding has warning or critical severity, or else with code 1 if the trace broke off or a master or a lock could not be read</source>
+        <translation>若有警告或严重级别的发现，则以退出码 5 退出；否则，若跟踪中断或无法读取某个主节点或锁，则以退出码 1 退出</translation>
+    </message>
+    <message>
+        <source>the check is inconclusive: %1</source>
+        <translation>检查没有结论：%1</translation>
     </message>
 </context>
 <context>
@@ -11831,6 +11991,12 @@ To declare what is normal for some keys, add lines like these to
         <source>A longer trace can confirm that this client is slow.</source>
         <translation>延长追踪时间可以确认该客户端是否缓慢。</translation>
     </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old. Click Diagnose to see the current clients.</source>
+        <translation>
+            <numerusform>此表是 %n 分钟前的数据。点击“诊断”可查看当前的客户端。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -11985,6 +12151,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>cluster slots moved during the scan, so locks in those slots may be missing</source>
         <translation>扫描期间集群槽发生了迁移，因此这些槽中的锁可能未被列出</translation>
+    </message>
+    <message>
+        <source>keys changed too fast to be read, so locks without lock-like names may be missing</source>
+        <translation>键的变更过快，未能全部读取，因此名称不像锁的锁可能缺失</translation>
     </message>
 </context>
 <context>
@@ -12476,6 +12646,17 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>if the Sentinels have their own credentials, enter them in the connection form</source>
         <translation>如果 Sentinel 有自己的凭据，请在连接表单中输入</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DiagnosisMessage</name>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>The diagnosis ended at %1.</source>
+        <translation>诊断结束于 %1。</translation>
     </message>
 </context>
 <context>
@@ -14033,6 +14214,10 @@ To declare what is normal for some keys, add lines like these to
         <source>only a cached script suggests a lock, and the value may be an ID or an API key</source>
         <translation>只有已缓存的脚本表明这是锁，其值也可能是 ID 或 API 密钥</translation>
     </message>
+    <message>
+        <source>only the value suggests a lock, and the value may be an ID or a secret</source>
+        <translation>只有值像锁，而该值可能是 ID 或机密</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DurationEdit</name>
@@ -14168,10 +14353,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>可读取的键中未发现锁</translation>
     </message>
     <message>
-        <source>Some keys may be locks. To show them, click the button next to the filter.</source>
-        <translation>部分键可能是锁。点击筛选框旁的按钮可显示这些键。</translation>
-    </message>
-    <message>
         <source>Lockscope is polling, so it may miss locks that are held briefly between scans.</source>
         <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
     </message>
@@ -14198,6 +14379,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Other databases contain keys. The line above the list has the details.</source>
         <translation>其他数据库中有键。详情见列表上方的信息行。</translation>
+    </message>
+    <message>
+        <source>Some keys may be locks. They are listed below as possible locks.</source>
+        <translation>有些键可能是锁，已作为疑似锁列在下方。</translation>
     </message>
 </context>
 <context>
@@ -14529,6 +14714,12 @@ To declare what is normal for some keys, add lines like these to
         <source>contact the holder</source>
         <translation>请联系持有者</translation>
     </message>
+    <message numerus="yes">
+        <source>the lock changed hands at least %n times during the wait, but other clients were faster; try again, or stop the clients that wait for the lock</source>
+        <translation>
+            <numerusform>等待期间锁至少易手 %n 次，但其他客户端更快；请重试，或停止正在等待该锁的客户端</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FactRows</name>
@@ -14735,10 +14926,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>淘汰：%1</translation>
     </message>
     <message>
-        <source>%1 errors: %2</source>
-        <translation>%1 错误：%2</translation>
-    </message>
-    <message>
         <source>%1 (all keys, in %2)</source>
         <translation>%1（所有键，%2 内）</translation>
     </message>
@@ -14793,6 +14980,28 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>reads that may be Lockscope&apos;s own are not listed</source>
         <translation>未列出可能来自 Lockscope 自身的读取</translation>
+    </message>
+    <message>
+        <source>%1 released another&apos;s hold</source>
+        <translation>%1 释放了他人持有的锁</translation>
+    </message>
+    <message>
+        <source>%1 overwrote the token</source>
+        <translation>%1 覆盖了令牌</translation>
+    </message>
+    <message>
+        <source>Held for</source>
+        <translation>持有时间</translation>
+    </message>
+    <message>
+        <source>Ago</source>
+        <translation>距今</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n commands failed with %1</source>
+        <translation>
+            <numerusform>%n 条命令因 %1 失败</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15417,12 +15626,6 @@ To declare what is normal for some keys, add lines like these to
         <comment>a number of locks</comment>
         <translation>%1，正在排序…</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %Ln rows</source>
-        <translation>
-            <numerusform>%1 / %Ln 行</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 so far</source>
         <comment>a number of locks</comment>
@@ -15432,20 +15635,9 @@ To declare what is normal for some keys, add lines like these to
         <source>How the filter was interpreted</source>
         <translation>筛选条件的解析方式</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln possible locks</source>
-        <comment>keys</comment>
-        <translation>
-            <numerusform>%Ln 个疑似锁</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Invalid filter: %1</source>
         <translation>无效的筛选条件：%1</translation>
-    </message>
-    <message>
-        <source>Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence.</source>
-        <translation>可能是锁的键。点击可在表格中显示，将鼠标悬停在键上可查看依据。</translation>
     </message>
     <message>
         <source>&lt;p&gt;All terms must match. Plain words are matched against the key, token and holder; patterns with &lt;b&gt;*&lt;/b&gt; or &lt;b&gt;?&lt;/b&gt; must match the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
@@ -16293,6 +16485,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Trace this lock</source>
         <translation>追踪此锁</translation>
+    </message>
+    <message>
+        <source>Lockscope could not scan all keys for %1. Search for the whole key instead.</source>
+        <translation>Lockscope 无法扫描全部键来查找 %1。请改为搜索完整的键。</translation>
     </message>
 </context>
 <context>
@@ -17324,6 +17520,10 @@ To declare what is normal for some keys, add lines like these to
         <source>alert not yet resolved</source>
         <translation>告警尚未解除</translation>
     </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentNote</name>
@@ -17705,14 +17905,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>事故</translation>
     </message>
     <message>
-        <source>Started</source>
-        <translation>开始时间</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>持续时间</translation>
-    </message>
-    <message>
         <source>Go to that time</source>
         <translation>转到当时</translation>
     </message>
@@ -17721,48 +17913,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>显示最后一次观测到该问题时的锁</translation>
     </message>
     <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
         <source>No incidents have been recorded.</source>
         <translation>尚无事故记录。</translation>
-    </message>
-    <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
     </message>
     <message>
         <source>Recording is off, so new incidents stay here for only 15 minutes.</source>
         <translation>录制已关闭，因此新事件只在此保留 15 分钟。</translation>
     </message>
     <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
         <source>&amp;Silence…</source>
         <translation>静默(&amp;S)…</translation>
     </message>
     <message>
-        <source>Command to inspect</source>
-        <translation>查看命令</translation>
+        <source>New since your last visit</source>
+        <translation>上次查看后的新条目</translation>
     </message>
     <message>
-        <source>Command to diagnose</source>
-        <translation>诊断命令</translation>
-    </message>
-    <message>
-        <source>Command to trace</source>
-        <translation>追踪命令</translation>
-    </message>
-    <message>
-        <source>Command to fix</source>
-        <translation>修复命令</translation>
+        <source>List each repetition</source>
+        <translation>逐条列出重复项</translation>
     </message>
 </context>
 <context>
@@ -17854,6 +18022,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Some reads may be Lockscope&apos;s own, because its connections could not be identified.</source>
         <translation>由于无法识别 Lockscope 的连接，部分读取可能来自 Lockscope 自身。</translation>
     </message>
+    <message>
+        <source>released another&apos;s hold</source>
+        <translation>释放了他人持有的锁</translation>
+    </message>
+    <message>
+        <source>overwrote the token</source>
+        <translation>覆盖了令牌</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::KeyField</name>
@@ -17896,6 +18072,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>某个现有的键使用此显示名称（%Ln 字节）。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No lock has this short form. If the lock is free, type its whole key.</source>
+        <translation>没有锁具有此缩写形式。如果该锁空闲，请输入完整的键。</translation>
     </message>
 </context>
 <context>
@@ -18520,10 +18700,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>不完整：扫描未完成</translation>
     </message>
     <message>
-        <source>Live · similar keys sampled</source>
-        <translation>实时 · 已对相似键抽样</translation>
-    </message>
-    <message>
         <source>Live</source>
         <translation>实时</translation>
     </message>
@@ -18542,6 +18718,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>No reply for %1</source>
         <translation>已 %1没有响应</translation>
+    </message>
+    <message>
+        <source>Live · some changes not read</source>
+        <translation>实时 · 部分变更未读取</translation>
+    </message>
+    <message>
+        <source>Live · large key groups are only spot-checked</source>
+        <translation>实时 · 大型键组仅抽查</translation>
+    </message>
+    <message>
+        <source>Polling to protect the server&apos;s memory: short holds may be missed</source>
+        <translation>为保护服务器内存而轮询：可能漏掉短暂的持有</translation>
     </message>
 </context>
 <context>
@@ -18617,6 +18805,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be missed if their names do not look like lock names. To include these locks, add them to the connection&apos;s key patterns, or declare their library.</source>
         <translation>键变化太快，Lockscope 无法在速率限制内全部读取。名称不像锁的短期锁可能会被遗漏。要包含这些锁，请将其加入连接的键模式，或声明其锁组件。</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling %1, because subscribers have no buffer limit there (client-output-buffer-limit pubsub), and a stalled subscription could fill the memory.</source>
+        <translation>Lockscope 正在轮询 %1，因为该服务器未限制订阅者的缓冲区（client-output-buffer-limit pubsub），停滞的订阅可能占满内存。</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling %1, because less memory is free there than a stalled subscription could use (%2).</source>
+        <translation>Lockscope 正在轮询 %1，因为该服务器的可用内存少于停滞的订阅可能占用的内存（%2）。</translation>
+    </message>
+    <message>
+        <source>Briefly held locks may be missed. To subscribe anyway, use --listen notifications or --listen tracking.</source>
+        <translation>可能漏掉短暂持有的锁。若仍要订阅，请使用 --listen notifications 或 --listen tracking。</translation>
+    </message>
+    <message>
+        <source>To subscribe anyway, choose the change detection method of the connection.</source>
+        <translation>若仍要订阅，请为该连接选择变更检测方式。</translation>
     </message>
 </context>
 <context>
@@ -18736,16 +18940,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>已强制释放</translation>
     </message>
     <message>
-        <source>Rhythm</source>
-        <translation>续期节奏</translation>
-    </message>
-    <message>
         <source>Waiters</source>
         <translation>等待者</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <translation>疑点</translation>
     </message>
     <message>
         <source>every %1</source>
@@ -18836,10 +19032,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>锁 %1（%3前%2），最后的持有者 %4</translation>
     </message>
     <message>
-        <source>Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started watching. The ≤ sign marks an upper bound, and ~ marks an estimate.</source>
-        <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。≤ 表示上限，~ 表示估计值。</translation>
-    </message>
-    <message>
         <source>Token</source>
         <translation>令牌</translation>
     </message>
@@ -18866,6 +19058,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The lock&apos;s state. This column sorts by severity. Locks with waiters and small groups come next.</source>
         <translation>锁的状态。此列按严重程度排序，其后是有等待者的锁和小型锁组。</translation>
+    </message>
+    <message>
+        <source>Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started watching. The ≤ sign marks an upper bound, and ~ marks an estimate, which + extends to &quot;or much longer&quot;. If the age is unknown, &quot;idle&quot; gives the time since the key was last used.</source>
+        <translation>获取锁后经过的时间。≥ 表示 Lockscope 开始监视时该锁已被持有。≤ 表示上限，~ 表示估计值，后跟 + 表示可能长得多。持有时间未知时，“空闲”表示该键上次使用至今的时间。</translation>
+    </message>
+    <message>
+        <source>Renewal interval</source>
+        <translation>续期间隔</translation>
+    </message>
+    <message>
+        <source>Stuck score</source>
+        <translation>卡住评分</translation>
     </message>
 </context>
 <context>
@@ -19026,10 +19230,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>连接</translation>
     </message>
     <message>
-        <source>Confidence</source>
-        <translation>置信度</translation>
-    </message>
-    <message>
         <source>Location</source>
         <translation>位置</translation>
     </message>
@@ -19064,6 +19264,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Idle</source>
         <translation>空闲时间</translation>
+    </message>
+    <message>
+        <source>Probably, judging by its name and value</source>
+        <translation>从名称和值来看，很可能是</translation>
+    </message>
+    <message>
+        <source>Is it a lock?</source>
+        <translation>是锁吗？</translation>
     </message>
 </context>
 <context>
@@ -19273,12 +19481,20 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
     </message>
     <message>
-        <source>This is probably a %1 lock (%2% confidence).</source>
-        <translation>这很可能是 %1 锁（置信度 %2%）。</translation>
-    </message>
-    <message>
         <source>This key may not be a lock: %1.</source>
         <translation>此键可能不是锁：%1。</translation>
+    </message>
+    <message>
+        <source>This may be a %1 lock.</source>
+        <translation>这可能是 %1 锁。</translation>
+    </message>
+    <message>
+        <source>This is probably a %1 lock.</source>
+        <translation>这很可能是 %1 锁。</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>已恢复</translation>
     </message>
 </context>
 <context>
@@ -20135,10 +20351,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法原子地检查令牌：不允许使用脚本，且服务器因内存已满而拒绝事务。请释放一些内存、允许 EVAL，或选择“即使持有者变化也强制释放”</translation>
     </message>
     <message>
-        <source>another client acquired the lock while it was being read; nothing was released</source>
-        <translation>读取期间另一个客户端获取了此锁；未释放任何锁</translation>
-    </message>
-    <message>
         <source>the lock was renewed or acquired again with the same token after you selected it</source>
         <translation>在你选择之后，该锁已用相同的令牌续期或被再次获取</translation>
     </message>
@@ -20153,6 +20365,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the lock was renewed or acquired again %1 ago, with the same token</source>
         <translation>该锁在 %1前用相同的令牌续期或被再次获取</translation>
+    </message>
+    <message>
+        <source>another client acquired the lock while it was being read; nothing was changed</source>
+        <translation>读取锁期间另一个客户端获取了该锁；未做任何更改</translation>
+    </message>
+    <message>
+        <source>Lockscope did not acquire this hold of %1</source>
+        <translation>%1 的这次持有不是由 Lockscope 获取的</translation>
     </message>
 </context>
 <context>
@@ -20518,6 +20738,10 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>%Ln 条告警</numerusform>
         </translation>
     </message>
+    <message>
+        <source>New entries</source>
+        <translation>有新条目</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::PageServer</name>
@@ -20691,8 +20915,97 @@ To declare what is normal for some keys, add lines like these to
         <translation>排序已暂停</translation>
     </message>
     <message>
-        <source>Short-lived locks paused</source>
-        <translation>短时锁已暂停刷新</translation>
+        <source>Short-lived locks are not updated while you point at the list</source>
+        <translation>指针位于列表上时，短暂的锁不会更新</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PossibleLocks</name>
+    <message>
+        <source>none</source>
+        <comment>a TTL</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>an idle time</comment>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2, idle %3)</source>
+        <translation>%1（%2，空闲 %3）</translation>
+    </message>
+    <message>
+        <source>%1 (%2, idle %3), one of many similar keys</source>
+        <translation>%1（%2，空闲 %3），是许多相似键之一</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PossibleModel</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>空闲</translation>
+    </message>
+    <message>
+        <source>Why it may not be a lock</source>
+        <translation>可能不是锁的原因</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PossibleSection</name>
+    <message>
+        <source>Keys that may be either locks or data. They raise no alerts.</source>
+        <translation>可能是锁也可能是数据的键。它们不会触发告警。</translation>
+    </message>
+    <message>
+        <source>Possible locks</source>
+        <translation>疑似锁</translation>
+    </message>
+    <message>
+        <source>Show details</source>
+        <translation>显示详情</translation>
+    </message>
+    <message>
+        <source>Mark as a lock</source>
+        <translation>标记为锁</translation>
+    </message>
+    <message>
+        <source>Mark as not a lock</source>
+        <translation>标记为不是锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possible locks</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>%Ln 个疑似锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln shown</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>显示 %Ln 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22576,6 +22889,12 @@ To declare what is normal for some keys, add lines like these to
         <source>these locks were skipped because they match only by evidence that may be about an earlier hold; run diagnose to check them: %1</source>
         <translation>以下锁已跳过，因为其匹配所依据的证据可能属于更早的一次持有；请运行 diagnose 加以确认：%1</translation>
     </message>
+    <message numerus="yes">
+        <source>%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look the same: %1. To include such keys, add --possible, or select them by a pattern with a literal start, by key or by holder</source>
+        <translation>
+            <numerusform>已跳过 %n 个键，因为只有随机值和 TTL 表明它们可能是锁，而会话看起来也一样：%1。如要包含这些键，请添加 --possible，或通过以字面字符开头的模式、键名或持有者来选择</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseTrace</name>
@@ -22768,6 +23087,22 @@ To declare what is normal for some keys, add lines like these to
         <source>It is unknown whether the release removed the lock from every master that the restore writes to. The restore may give the lock a quorum that it did not have.</source>
         <translation>无法确定释放操作是否已从恢复将写入的每个主节点上移除该锁。恢复可能使该锁获得原本没有的法定多数。</translation>
     </message>
+    <message>
+        <source>the key is not recognized as a lock, and its value is too large to save for an undo. To release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or mark it first with families --mark KEY lock</source>
+        <translation>该键未被识别为锁，且其值过大，无法保存以供撤销。如仍要释放，请在终端中传入其 KEY（不带 --yes）并输入确认内容，或先用 families --mark KEY lock 标记该键</translation>
+    </message>
+    <message>
+        <source>the key is not recognized as a lock, and its value is too large to save for an undo. To release it anyway, select only this key and type the confirmation, or mark it as a lock</source>
+        <translation>该键未被识别为锁，且其值过大，无法保存以供撤销。如仍要释放，请只选择该键并输入确认内容，或将其标记为锁</translation>
+    </message>
+    <message>
+        <source>To restore the lock anyway, run restore %1 in a terminal, without --yes and --batch, and type the confirmation.</source>
+        <translation>如仍要恢复该锁，请在终端中运行 restore %1（不带 --yes 和 --batch），并输入确认内容。</translation>
+    </message>
+    <message>
+        <source>To restore the lock anyway, select entry %1 in the audit log, and type the confirmation.</source>
+        <translation>如仍要恢复该锁，请在审计日志中选择条目 %1，并输入确认内容。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RestoreBatch</name>
@@ -22849,10 +23184,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>恢复(&amp;S)</translation>
     </message>
     <message>
-        <source>Restore &amp;although the lock has had another holder</source>
-        <translation>即使该锁有过其他持有者也恢复(&amp;A)</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
@@ -22867,6 +23198,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Server</source>
         <translation>服务器</translation>
+    </message>
+    <message>
+        <source>To restore the lock although it has had another holder, type this part of the key: %1</source>
+        <translation>该锁有过其他持有者。如仍要恢复，请输入键名的这一部分：%1</translation>
     </message>
 </context>
 <context>
@@ -25458,6 +25793,18 @@ To declare what is normal for some keys, add lines like these to
         <source>%1, from %2 to %3.</source>
         <translation>%1，%2 至 %3。</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Current state</source>
+        <translation>当前状态</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
@@ -25489,10 +25836,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>全部录制内容</translation>
     </message>
     <message>
-        <source>Export the history</source>
-        <translation>导出历史</translation>
-    </message>
-    <message>
         <source>HTML or text (*.html *.txt)</source>
         <translation>HTML 或文本 (*.html *.txt)</translation>
     </message>
@@ -25503,10 +25846,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>What to do: %1</source>
         <translation>处理建议：%1</translation>
-    </message>
-    <message>
-        <source>The history was saved as %1.</source>
-        <translation>历史已保存为 %1。</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -25543,10 +25882,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>E&amp;xport</source>
         <translation>导出(&amp;X)</translation>
-    </message>
-    <message>
-        <source>&amp;History as HTML or text…</source>
-        <translation>历史，HTML 或文本格式(&amp;H)…</translation>
     </message>
     <message>
         <source>&amp;Trace as HTML…</source>
@@ -25587,6 +25922,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Since %1</source>
         <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy what this page says, without tokens</source>
+        <translation>复制本页内容（不含令牌）</translation>
+    </message>
+    <message>
+        <source>The page was copied as text.</source>
+        <translation>本页已复制为文本。</translation>
+    </message>
+    <message>
+        <source>T&amp;his page as HTML or text…</source>
+        <translation>将本页导出为 HTML 或文本(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Export the page</source>
+        <translation>导出本页</translation>
+    </message>
+    <message>
+        <source>The page was saved as %1.</source>
+        <translation>本页已保存为 %1。</translation>
     </message>
 </context>
 <context>
@@ -27697,10 +28056,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>第二个实例未被拒绝，因此无法确定此键是锁。</translation>
     </message>
     <message>
-        <source>A refused run makes the same writes as the holder. The program ignores the refusal, or the lock protects something outside Redis.</source>
-        <translation>被拒绝的实例执行了与持有者相同的写入。程序忽略了拒绝，或者该锁保护的是 Redis 之外的资源。</translation>
-    </message>
-    <message>
         <source>Make sure that the program checks the result of the acquisition.</source>
         <translation>请确保程序检查获取锁的结果。</translation>
     </message>
@@ -28093,10 +28448,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>私有服务器（%1）拒绝了针对 %2 的一条命令，且程序没有可供测试的回退方案：%3。请修正该命令，或在 PATH 中提供更新版本的 redis-server。</translation>
     </message>
     <message>
-        <source>The pattern of --work backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
-        <translation>--work 的模式在匹配程序输出时回溯过多。请简化正则表达式，并避免 (a+)+ 这样的嵌套重复。</translation>
-    </message>
-    <message>
         <source>The first run had acquired a lock, and was still running. If the program does not exit, end each run with --duration, such as --duration 10s.</source>
         <translation>第一次运行已获取锁，且仍在运行。如果程序不会退出，请用 --duration 结束每次运行，例如 --duration 10s。</translation>
     </message>
@@ -28143,10 +28494,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>If the program is meant to continue without the lock, add %1 to “Ignore”.</source>
         <translation>如果程序本就应在没有锁时继续运行，请将 %1 加入“忽略”。</translation>
-    </message>
-    <message>
-        <source>The pattern in “Work” backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
-        <translation>“工作”中的模式在程序输出上回溯过多。请简化该正则表达式，并避免 (a+)+ 这样的嵌套重复。</translation>
     </message>
     <message>
         <source>The first run had acquired a lock, and was still running. If the program does not exit, set “Run for”, for example to 10 s.</source>
@@ -28269,10 +28616,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>故障 %1 未经测试，因为运行结束时，已崩溃客户端的锁仍可能过期。请延长运行时间或缩短 TTL。</translation>
     </message>
     <message>
-        <source>The last run did not reach the lock.</source>
-        <translation>最后一次运行没有执行到该锁。</translation>
-    </message>
-    <message>
         <source>A crash left %1 without a TTL, and the next run was still waiting for it when the lab ended that run. Set the key and its TTL in one command. If the program replaces such a lock later, test it with a shorter TTL.</source>
         <translation>崩溃使 %1 没有 TTL，下一次运行在被结束时仍在等待该锁。请用一条命令同时设置键及其 TTL。如果程序稍后会替换这样的锁，请用更短的 TTL 测试。</translation>
     </message>
@@ -28311,14 +28654,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The program continues after an error</source>
         <translation>程序在出错后仍继续执行</translation>
-    </message>
-    <message>
-        <source>A refusal does not stop the program&apos;s writes</source>
-        <translation>被拒绝后程序仍继续写入</translation>
-    </message>
-    <message>
-        <source>Holders on one host share a token</source>
-        <translation>同一主机上的持有者共用一个令牌</translation>
     </message>
     <message>
         <source>The lab cannot test a key that differs in each run, such as one lock for each job or tick. Give every run the same job, for example with a fixed ID in the command or the request.</source>
@@ -28465,10 +28800,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>被拒绝的运行可能认定该持有者已经终止。</translation>
     </message>
     <message>
-        <source>A former holder can extend the key</source>
-        <translation>前持有者可以延长此键</translation>
-    </message>
-    <message>
         <source>The key is named after a period that ends before its TTL.</source>
         <translation>此键以某个时间段命名，而该时间段在其 TTL 到期之前就已结束。</translation>
     </message>
@@ -28491,6 +28822,58 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>A refused run was still waiting for %1 when the lab ended it; to see whether it gives up and works, enter %2 s in “Run for”.</source>
         <translation>实验室结束一次被拒绝的运行时，它仍在等待 %1；要查看它是否会放弃等待并开始工作，请在“运行时长”中输入 %2 秒。</translation>
+    </message>
+    <message>
+        <source>A command that does not name %1 as its key changed that lock, so the lab cannot test the command. Pass the lock to each script in KEYS.</source>
+        <translation>有一条命令未将 %1 声明为它的键，却修改了这把锁，因此实验室无法测试该命令。请通过 KEYS 把锁传给每个脚本。</translation>
+    </message>
+    <message>
+        <source>The program sends it only after an error, when another run may hold %1.</source>
+        <translation>程序只在出错后发送该命令，而此时 %1 可能由另一次运行持有。</translation>
+    </message>
+    <message>
+        <source>A refused run prints the work</source>
+        <translation>被拒绝的运行仍输出了工作行</translation>
+    </message>
+    <message>
+        <source>A run that is refused the lock prints &quot;%1&quot;. That may be harmless, for example if another lock protects the work.</source>
+        <translation>未获得锁的运行输出了“%1”。这可能无害，例如工作由另一把锁保护时。</translation>
+    </message>
+    <message>
+        <source>A refusal does not stop the program</source>
+        <translation>被拒绝后程序没有停止</translation>
+    </message>
+    <message>
+        <source>A refused run makes the same writes or prints the same lines as a holder. The program ignores the refusal, or the lock protects something else.</source>
+        <translation>被拒绝的运行与持有者进行了相同的写入或输出了相同的行。程序忽略了拒绝，或者这把锁保护的是别的内容。</translation>
+    </message>
+    <message>
+        <source>The pattern of the work backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
+        <translation>匹配工作的模式在程序输出上回溯过多。请简化该正则表达式，并避免 (a+)+ 之类的嵌套重复。</translation>
+    </message>
+    <message>
+        <source>Each run creates and deletes %1, but a refusal of this key was not seen to stop a run, so its writes were not tested.</source>
+        <translation>每次运行都会创建并删除 %1，但未观察到该键被拒绝时运行会停止，因此没有测试对它的写入。</translation>
+    </message>
+    <message>
+        <source>The key may be a lock that excludes nobody</source>
+        <translation>该键可能是一把起不到互斥作用的锁</translation>
+    </message>
+    <message>
+        <source>The command may only clean up a key that has expired.</source>
+        <translation>该命令可能只是清理已过期的键。</translation>
+    </message>
+    <message>
+        <source>Holders can share a token</source>
+        <translation>多个持有者可能使用同一个令牌</translation>
+    </message>
+    <message>
+        <source>Two runs wrote the same token, because only a time tells holders apart.</source>
+        <translation>两次运行写入了相同的令牌，因为持有者之间只靠时间区分。</translation>
+    </message>
+    <message>
+        <source>Any run can change the key</source>
+        <translation>任何运行都能修改该键</translation>
     </message>
 </context>
 <context>
@@ -29219,10 +29602,374 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::TimelineView</name>
+    <name>lockscope::Timeline</name>
+    <message>
+        <source>%1 was restarted or replaced.</source>
+        <translation>%1 已重启或被替换。</translation>
+    </message>
+    <message>
+        <source>%1 replaced %2 as the master.</source>
+        <translation>%1 取代 %2 成为主节点。</translation>
+    </message>
+    <message>
+        <source>A replica became the master.</source>
+        <translation>一个副本已成为主节点。</translation>
+    </message>
+    <message>
+        <source>The server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Lockscope began to watch the locks.</source>
+        <translation>Lockscope 开始监视锁。</translation>
+    </message>
+    <message>
+        <source>The locks are not watched.</source>
+        <translation>锁当前未被监视。</translation>
+    </message>
+    <message>
+        <source>The locks were not watched for %1.</source>
+        <translation>锁有 %1 未被监视。</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>未监视</translation>
+    </message>
+    <message>
+        <source>%1 has sent no reply for %2.</source>
+        <translation>%1 已有 %2 没有响应。</translation>
+    </message>
+    <message>
+        <source>%1 sent no reply for %2.</source>
+        <translation>%1 有 %2 没有响应。</translation>
+    </message>
+    <message>
+        <source>No reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>There was no reply for %1.</source>
+        <translation>其间有 %1 没有响应。</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>故障转移</translation>
+    </message>
+    <message>
+        <source>%1 expired instead of being released.</source>
+        <translation>%1 未被释放，而是过期了。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holds of %3 expired instead of being released.</source>
+        <translation>%3 的 %2 次持有中有 %1 次未被释放，而是过期了。</translation>
+    </message>
+    <message>
+        <source>%1 expired after its holder had stopped renewing it.</source>
+        <translation>持有者停止续期后，%1 已过期。</translation>
+    </message>
+    <message>
+        <source>It was acquired again within %1.</source>
+        <translation>该锁在 %1 内被再次获取。</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n locks like %1</source>
+        <translation>
+            <numerusform>至少 %n 个形如 %1 的锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The renewal of %1 is overdue.</source>
+        <translation>%1 的续期已逾期。</translation>
+    </message>
+    <message>
+        <source>The renewal of %1 was overdue.</source>
+        <translation>%1 的续期曾逾期。</translation>
+    </message>
+    <message>
+        <source>Not renewed</source>
+        <translation>未续期</translation>
+    </message>
+    <message>
+        <source>There is no sign of the holder of %1.</source>
+        <translation>%1 的持有者没有活动迹象。</translation>
+    </message>
+    <message>
+        <source>There was no sign of the holder of %1.</source>
+        <translation>%1 的持有者当时没有活动迹象。</translation>
+    </message>
+    <message>
+        <source>Long hold</source>
+        <translation>长时间持有</translation>
+    </message>
+    <message>
+        <source>As of %1: %2</source>
+        <translation>截至 %1：%2</translation>
+    </message>
+    <message>
+        <source>Not acquired</source>
+        <translation>未被获取</translation>
+    </message>
+    <message>
+        <source>Worth checking</source>
+        <translation>值得检查</translation>
+    </message>
+    <message>
+        <source>%1 – %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>Holds of %1 took %2 instead of %3.</source>
+        <translation>%1 的持有耗时 %2，而非 %3。</translation>
+    </message>
+    <message>
+        <source>Some holds of %1 took about %2 instead of %3.</source>
+        <translation>%1 的部分持有耗时约 %2，而非 %3。</translation>
+    </message>
+    <message>
+        <source>1 in %1 holds of %2 took %3 instead of %4.</source>
+        <translation>%2 每 %1 次持有中有 1 次耗时 %3，而非 %4。</translation>
+    </message>
+    <message>
+        <source>Slowdown</source>
+        <translation>变慢</translation>
+    </message>
+    <message>
+        <source>Diagnosis</source>
+        <translation>诊断</translation>
+    </message>
+    <message>
+        <source>%1 traced the locks.</source>
+        <translation>%1 跟踪了锁。</translation>
+    </message>
+    <message>
+        <source>%1 traced %2.</source>
+        <translation>%1 跟踪了 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks, including %1</source>
+        <translation>
+            <numerusform>%n 个锁，包括 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 by %2.</source>
+        <translation>%2 执行了%1。</translation>
+    </message>
+    <message>
+        <source>%1 by %2: %3 (%4).</source>
+        <translation>%2 执行了%1：%3（%4）。</translation>
+    </message>
+    <message>
+        <source>Reason: “%1”</source>
+        <translation>原因：“%1”</translation>
+    </message>
+    <message>
+        <source>The holders of %1 waited for each other.</source>
+        <translation>%1 的持有者曾互相等待。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 disconnected without a release.</source>
+        <translation>%1 的持有者未释放锁就断开了连接。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 stopped renewing.</source>
+        <translation>%1 的持有者停止了续期。</translation>
+    </message>
+    <message>
+        <source>%1 did not change hands while other clients tried to acquire it.</source>
+        <translation>其他客户端尝试获取 %1 期间，该锁没有易主。</translation>
+    </message>
+    <message>
+        <source>Holds of %1 expired while their work continued.</source>
+        <translation>%1 的持有在工作仍在进行时过期。</translation>
+    </message>
+    <message>
+        <source>Holds of %1 kept expiring instead of being released.</source>
+        <translation>%1 的持有屡次过期，而未被释放。</translation>
+    </message>
+    <message>
+        <source>%1 – %2.</source>
+        <translation>%1 – %2。</translation>
+    </message>
+    <message>
+        <source>The problem was not seen again.</source>
+        <translation>该问题未再出现。</translation>
+    </message>
+    <message>
+        <source>The renewals resumed.</source>
+        <translation>续期已恢复。</translation>
+    </message>
+    <message>
+        <source>The hold expired.</source>
+        <translation>该持有已过期。</translation>
+    </message>
+    <message>
+        <source>The hold was force-released.</source>
+        <translation>该持有已被强制释放。</translation>
+    </message>
+    <message>
+        <source>The hold was released.</source>
+        <translation>该持有已释放。</translation>
+    </message>
+    <message>
+        <source>The alert rule “%1” matches %2.</source>
+        <translation>告警规则“%1”匹配 %2。</translation>
+    </message>
+    <message>
+        <source>The alert rule “%1” matched %2.</source>
+        <translation>告警规则“%1”曾匹配 %2。</translation>
+    </message>
+    <message>
+        <source>Flush</source>
+        <translation>清空</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <comment>a duration</comment>
+        <translation>已持续 %1</translation>
+    </message>
+    <message>
+        <source>%1 ×%2</source>
+        <comment>an event and its count</comment>
+        <translation>%1 ×%2</translation>
+    </message>
+    <message>
+        <source>This is the latest of %1 since %2.</source>
+        <translation>这是自 %2 以来 %1 次中的最近一次。</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Lead</source>
+        <translation>线索</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s log for that time, and whether locks expired or were lost while their holders still worked.</source>
+        <translation>请查看服务器在该时段的日志，并检查是否有锁在持有者仍在工作时过期或丢失。</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>今天</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
     <message>
         <source>What happened</source>
-        <translation>事件经过</translation>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>Incidents as of %1</source>
+        <translation>截至 %1 的事件</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Earlier entries: %1.</source>
+        <translation>更早的条目：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TimelineExport</name>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy what this page says, without tokens</source>
+        <translation>复制本页内容（不含令牌）</translation>
+    </message>
+    <message>
+        <source>E&amp;xport</source>
+        <translation>导出(&amp;X)</translation>
+    </message>
+    <message>
+        <source>The page was copied as text.</source>
+        <translation>本页已复制为文本。</translation>
+    </message>
+    <message>
+        <source>T&amp;his page as HTML or text…</source>
+        <translation>将本页导出为 HTML 或文本(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>The selected &amp;incident as HTML, Markdown or JSON…</source>
+        <translation>将所选事件导出为 HTML、Markdown 或 JSON(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Copy the keys</source>
+        <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Copy the command to inspect</source>
+        <translation>复制查看命令</translation>
+    </message>
+    <message>
+        <source>Copy the command to diagnose</source>
+        <translation>复制诊断命令</translation>
+    </message>
+    <message>
+        <source>Copy the command to trace</source>
+        <translation>复制跟踪命令</translation>
+    </message>
+    <message>
+        <source>Copy the command to fix</source>
+        <translation>复制修复命令</translation>
+    </message>
+    <message>
+        <source>Export the page</source>
+        <translation>导出本页</translation>
+    </message>
+    <message>
+        <source>HTML or text (*.html *.txt)</source>
+        <translation>HTML 或文本 (*.html *.txt)</translation>
+    </message>
+    <message>
+        <source>The page was saved as %1.</source>
+        <translation>本页已保存为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TimelineView</name>
+    <message>
+        <source>Course of this incident</source>
+        <translation>此事件的经过</translation>
     </message>
 </context>
 <context>
@@ -30067,6 +30814,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Send the TTL as an integer.</source>
         <translation>请以整数形式发送 TTL。</translation>
     </message>
+    <message>
+        <source>Other findings</source>
+        <translation>其他发现</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -30156,6 +30907,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1, as of %2</source>
         <translation>%1，截至 %2</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Seen by the trace</source>
+        <translation>跟踪所见</translation>
+    </message>
+    <message>
+        <source>Seen by the trace at %1</source>
+        <translation>%1 的跟踪所见</translation>
     </message>
 </context>
 <context>
@@ -30866,6 +31633,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Live</source>
         <translation>实时</translation>
+    </message>
+    <message>
+        <source>some changes were not read</source>
+        <translation>部分变更未读取</translation>
     </message>
 </context>
 <context>
