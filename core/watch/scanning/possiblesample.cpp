@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/possiblesample.h"
 
+#include "assessment/thresholds.h"
 #include "families/guessablevalue.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/valuekind.h"
+#include "locks/names/secretname.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/lockexaminer.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
@@ -49,6 +52,26 @@ void describePossibleLock(PossibleLock& key, const LockLook& look)
     key.hold = std::move(hold);
 }
 
+void addEarlierAge(PossibleLock& key, const EarlierHolds& earlier)
+{
+    if (!key.isAgeStorable || earlier.isEmpty())
+        return;
+    if (LockRecord aged = *key.hold; earlier.recognize(aged, true)) {
+        key.unchangedSince = std::min(key.unchangedSince, aged.surelyHeldSince());
+        key.hold = std::move(aged);
+    }
+}
+
+/// Every scan resets the idle times, so finer ages would choose other keys each time, whose ages were not stored.
+bool representsCrowdBetter(const PossibleLock& one, const PossibleLock& other)
+{
+    const auto rankOf = [](const PossibleLock& key) {
+        const bool isYoung = key.hold->verifiedAt - key.unchangedSince < threshold::oldHold;
+        return std::tuple(isYoung, key.deadline != noDeadline, QByteArrayView(key.key));
+    };
+    return rankOf(one) < rankOf(other);
+}
+
 } // namespace
 
 void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier)
@@ -57,14 +80,8 @@ void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier)
         return;
 
     const qsizetype count = std::min(sample.size(), PossibleSample::mostAgedKeys);
-    for (qsizetype i = 0; i < count; ++i) {
-        if (!sample.at(i).isAgeStorable)
-            continue;
-        if (LockRecord aged = *sample.at(i).hold; earlier.recognize(aged, true)) {
-            sample[i].unchangedSince = std::min(sample.at(i).unchangedSince, aged.surelyHeldSince());
-            sample[i].hold = std::move(aged);
-        }
-    }
+    for (qsizetype i = 0; i < count; ++i)
+        addEarlierAge(sample[i], earlier);
     if (!std::ranges::is_sorted(std::as_const(sample), isLikelierLock))
         std::ranges::sort(sample, isLikelierLock);
 }
@@ -74,7 +91,7 @@ bool PossibleSample::keepCrowds(bool keeps)
     return !std::exchange(m_keepsCrowds, keeps) && keeps && m_crowdedKeys > 0;
 }
 
-void PossibleSample::note(qint32 database, const LockLook& look)
+void PossibleSample::note(qint32 database, const LockLook& look, const EarlierHolds& earlier)
 {
     const KeyReading& reading = look.reading;
     const KeySample& sample = reading.sample;
@@ -88,9 +105,10 @@ void PossibleSample::note(qint32 database, const LockLook& look)
     lock.unchangedSince = reading.receivedAt - std::chrono::seconds(std::max(reading.idleSeconds, 0));
     lock.isIdleKnown = reading.idleSeconds >= 0;
     lock.deadline = sampledDeadlineOf(reading);
-    lock.nameSuggestsData = !mayNameUsedLock(sample.key);
+    lock.nameSuggestsData = !mayNameUsedLock(sample.key) || mayNameSecret(sample.key);
     lock.isAgeStorable = true;
     describePossibleLock(lock, look);
+    addEarlierAge(lock, earlier);
     insert(std::move(entry));
 }
 
@@ -146,8 +164,8 @@ void PossibleSample::insertIntoCrowd(Entry entry)
         // Only a few are compared, because a crowd that is kept whole can have thousands.
         const QList<size_t> rivals = m_members.value(crowd).mid(0, mostKeysOfCrowd);
         const auto lockOf = [this](size_t id) -> const PossibleLock& { return m_entries.constFind(id)->lock; };
-        const auto unlikeliest = std::ranges::max_element(rivals, isLikelierLock, lockOf);
-        if (unlikeliest == rivals.end() || !isLikelierLock(entry.lock, lockOf(*unlikeliest)))
+        const auto unlikeliest = std::ranges::max_element(rivals, representsCrowdBetter, lockOf);
+        if (unlikeliest == rivals.end() || !representsCrowdBetter(entry.lock, lockOf(*unlikeliest)))
             return;
         take(*unlikeliest);
     }

@@ -29,7 +29,7 @@ public:
     bool keepCrowds(bool keeps);
 
     /// Call for each reading of a possible lock.
-    void note(qint32 database, const LockLook& look);
+    void note(qint32 database, const LockLook& look, const EarlierHolds& earlier);
     /// Whether few enough keys are similar for a value alone to make a possible lock of this key.
     [[nodiscard]] bool hasRoomFor(QByteArrayView key) const;
     /// Whether the key was noted with Verdict::None as its own verdict, and is in no crowd.

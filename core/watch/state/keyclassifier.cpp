@@ -369,7 +369,7 @@ bool KeyClassifier::admitByValue(LockLook& look)
     const QByteArray& key = look.reading.sample.key;
     const bool isLone = weighLoneValue(look);
     if (isLone)
-        m_possibleSample.note(m_database, look);
+        m_possibleSample.note(m_database, look, m_holds->earlier());
 
     // This key may be the one that completes a crowd.
     if (!isLone || !m_possibleSample.isOnlyByValue(key)) {
@@ -508,7 +508,7 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     const bool needsCompany = isByScript ? !isLock && waitsForScan(look) : isLock && askCompany(look);
     if (needsCompany) {
         if (isByScript)
-            m_possibleSample.note(m_database, look);
+            m_possibleSample.note(m_database, look, m_holds->earlier());
         m_similar.postpone(key);
         return false;
     }
@@ -521,7 +521,7 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     const Verdict verdict = verdictAt(recognition.confidence);
     if (verdict == Verdict::Possible) {
         recognition.doubt = *recognition.doubt ? recognition.doubt : littleSpeaks;
-        m_possibleSample.note(m_database, look);
+        m_possibleSample.note(m_database, look, m_holds->earlier());
     }
     countPossible(key, verdict);
     return verdict == Verdict::Lock || m_options.possible;

@@ -152,10 +152,10 @@ void KeyClassifierTest::possibleLocksAreRanked()
 {
     ScannedKeys keys;
     keys.read("weekly/digest", 86'400'000);
-    for (const char* key : { "session:7", "shop:east", "shop:west", "nightly-report" })
+    for (const char* key : { "master_key", "shop:east", "shop:west", "nightly-report" })
         keys.read(key);
     QCOMPARE(
-        keys.sample(), (QByteArrayList { "nightly-report", "shop:east", "shop:west", "session:7", "weekly/digest" }));
+        keys.sample(), (QByteArrayList { "nightly-report", "shop:east", "shop:west", "master_key", "weekly/digest" }));
 }
 
 void KeyClassifierTest::aLockWithoutItsTtlIsCountedAndCanBeShown()
