@@ -60,7 +60,7 @@ void PossibleSection::setUpRows()
     const int character = characterWidth(fontMetrics());
     m_rows->setColumnWidth(PossibleModel::Key, 36 * character);
     for (const int column : { PossibleModel::Database, PossibleModel::Ttl, PossibleModel::Idle })
-        m_rows->setColumnWidth(column, 13 * character);
+        m_rows->setColumnWidth(column, 17 * character);
 
     m_rows->setContextMenuPolicy(Qt::ActionsContextMenu);
     addRowAction(tr("Show details"), std::nullopt);
