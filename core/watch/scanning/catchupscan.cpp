@@ -11,7 +11,7 @@ namespace {
 
 constexpr int catchUpTicksPerSecond = 20;
 /// The scan waits while so many names are unread.
-constexpr size_t mostCatchUpNames = 20'000;
+constexpr size_t mostCatchUpNames = 50'000;
 /// Of the budget. Other changed keys and the regular scans need the rest.
 constexpr double catchUpShare = 0.5;
 
@@ -26,7 +26,7 @@ CatchUpScan::CatchUpScan(Connection& connection, const Clock& clock, VerifyQueue
     m_scanner.setHandlers([this](QByteArrayView key) { receive(key); },
         [this](const Status& status) {
             if (status)
-                m_dropped.forgetBefore(m_mark);
+                forgetVanishedKeys();
         });
     QObject::connect(&m_ticker, &QTimer::timeout, &m_ticker, [this] { feed(); });
 }
@@ -46,14 +46,16 @@ bool CatchUpScan::takeTurn(quint64 keys)
 
     const SteadyTime now = m_clock.now();
     const SteadyTime from = m_intervalFrom.value_or(now);
-    const bool isDue = !m_ticker.isActive() && now - from >= catchUpInterval(keys, keysPerSecond());
+    const bool isDue = !m_scanner.isRunning() && now - from >= catchUpInterval(keys, keysPerSecond());
     m_intervalFrom = isDue ? now : from;
     return isDue;
 }
 
 void CatchUpScan::start(Pace pace, quint64 keys)
 {
-    stop();
+    m_scanner.stop();
+    m_knownNames.clear();
+    m_leftOver = QSet<QByteArray>(m_newNames.cbegin(), m_newNames.cend());
     m_mark = m_dropped.beginScan();
     m_ticker.start(1000 / catchUpTicksPerSecond);
     m_scanner.start(pace, keys);
@@ -64,19 +66,28 @@ void CatchUpScan::stop()
     m_ticker.stop();
     m_scanner.stop();
     m_newNames.clear();
+    m_leftOver = {};
     m_knownNames.clear();
 }
 
 void CatchUpScan::receive(QByteArrayView key)
 {
     const std::optional<DroppedChanges::Name> name = m_dropped.noteScanned(key);
-    if (name == DroppedChanges::Name::New)
+    if (name == DroppedChanges::Name::New && !m_leftOver.contains(QByteArray::fromRawData(key.data(), key.size())))
         m_newNames.push_back(key.toByteArray());
-    else if (name && !m_dropped.isDropping())
+    else if (name == DroppedChanges::Name::Known && !m_dropped.isDropping())
         m_knownNames.push_back(key.toByteArray());
 
     if (m_newNames.size() + m_knownNames.size() > mostCatchUpNames)
         m_scanner.setHeldBack(true);
+}
+
+/// A cache that keeps inventing names has more of them than can be read, but few of them outlast a held lock.
+void CatchUpScan::forgetVanishedKeys()
+{
+    m_dropped.forgetBefore(m_mark);
+    std::erase_if(m_newNames, [this](const QByteArray& key) { return !m_dropped.contains(key); });
+    m_leftOver = {};
 }
 
 /// Fills the queue of this priority up to `most` keys, so that no other read waits long behind them.
@@ -90,7 +101,7 @@ void CatchUpScan::request(std::deque<QByteArray>& names, VerifyQueue::Priority p
 
 void CatchUpScan::feed()
 {
-    // The next scan, and its new names, must not wait for these.
+    // The flood would change these keys again.
     if (m_dropped.isDropping())
         m_knownNames.clear();
     if (m_newNames.empty() && m_knownNames.empty() && !m_scanner.isRunning())

@@ -5,6 +5,7 @@
 #include "watch/state/droppedchanges.h"
 #include "watch/state/verifyqueue.h"
 
+#include <QSet>
 #include <QTimer>
 
 #include <deque>
@@ -28,6 +29,7 @@ public:
 
 private:
     void receive(QByteArrayView key);
+    void forgetVanishedKeys();
     void feed();
     void request(std::deque<QByteArray>& names, VerifyQueue::Priority priority, size_t most);
     [[nodiscard]] double keysPerSecond() const;
@@ -37,7 +39,8 @@ private:
     DroppedChanges& m_dropped;
     Scanner m_scanner;
     QTimer m_ticker;
-    std::deque<QByteArray> m_newNames;
+    std::deque<QByteArray> m_newNames; ///< in the order in which scans first returned them
+    QSet<QByteArray> m_leftOver; ///< those of earlier scans, while a scan runs
     std::deque<QByteArray> m_knownNames;
     DroppedChanges::Mark m_mark = 0;
     std::optional<SteadyTime> m_intervalFrom; ///< the previous scan, or the first dropped change
