@@ -514,6 +514,8 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
 
         HeldInterval& held = hold.held;
         held.mode = now.mode;
+        // Some of the renewals may have been new holds with the same token.
+        held.isLengthEstimated = held.isLengthEstimated || (now.isAcquiredAtEarliest && now.renewals > 0);
         if (tokens.size() > 1 || isShared || held.isFromKnown)
             continue;
         held.renewals = std::max(held.renewals, observedRenewals(now));

@@ -113,7 +113,8 @@ QString recordedLengthText(Milliseconds length)
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
-    const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    age.isProven = !held.isFromKnown || !held.isLengthEstimated || held.renewals == 0;
     // A brief minimum says nothing about the age of a hold that may continue, but it does about a finished one.
     const bool isFinished = held.ended != HoldEnd::StillHeld && held.ended != HoldEnd::Unknown;
     const bool hasLength = age.isKnown() || (isFinished && held.lengthMs() > 0);

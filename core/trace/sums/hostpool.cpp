@@ -14,6 +14,8 @@ constexpr size_t mostPoolSpells = 8;
 constexpr size_t mostPoolAskers = 64;
 /// A pool of two hands the holder the same connection again in every second hold.
 constexpr qint64 leastOwnReleases = 5;
+constexpr qint64 leastSpellLooks = 3;
+constexpr qint64 leastPoolSilences = 3;
 
 quint64 poolAskerId(const TracePeer& peer) { return traceHash(traceView(peer.address)); }
 
@@ -30,11 +32,14 @@ void HostPool::noteLook(const TracePeer& peer, qint64 timeUs)
         m_pauseUs = std::max(m_pauseUs, timeUs - m_lookedUs);
         m_alternations += isOther ? 1 : 0;
     } else {
+        const qint64 servedPauseUs = std::exchange(m_servedPauseUs, 0);
+        m_silences += servedPauseUs > 0 && timeUs - m_acquiredUs > 4 * servedPauseUs ? 1 : 0;
         if (m_spells.size() == mostPoolSpells)
             m_spells.erase(m_spells.begin());
         m_spells.push_back({ timeUs, timeUs, 0, 0 });
     }
 
+    ++m_spellLooks;
     noteAsker(id, timeUs);
     m_lookedUs = std::max(m_lookedUs, timeUs);
 }
@@ -57,13 +62,22 @@ void HostPool::noteAsker(quint64 id, qint64 timeUs)
     *asker = { id, timeUs, isStranded ? 0 : std::max(asker->pauseUs, pauseUs) };
 }
 
-void HostPool::noteAcquisition(const TracePeer& peer, qint64 timeUs)
+PeriodSum HostPool::noteAcquisition(const TracePeer& peer, qint64 timeUs)
 {
     closeIfAbandoned(timeUs);
+
+    const qint64 pauseUs = std::max(m_pauseUs, timeUs - m_lookedUs);
+    const bool wasRetrying = m_isOpen && pauseUs < longestPollingPauseUs / 2;
+    const PeriodSum rest = wasRetrying ? add(m_spells.back().sinceUs, timeUs) : PeriodSum();
+    if (wasRetrying && m_spellLooks >= leastSpellLooks) {
+        ++m_servedSpells;
+        m_servedPauseUs = pauseUs;
+    }
     closeSpell(std::max(timeUs, m_lookedUs));
 
     m_acquiredUs = timeUs;
     std::erase_if(m_askers, [id = poolAskerId(peer)](const Asker& asker) { return asker.id == id; });
+    return rest;
 }
 
 void HostPool::noteRelease(bool isByAcquirer)
@@ -80,7 +94,7 @@ void HostPool::closeSpell(qint64 timeUs)
 {
     if (std::exchange(m_isOpen, false))
         m_spells.back().untilUs = timeUs;
-    m_pauseUs = 0;
+    m_pauseUs = m_spellLooks = 0;
     m_hasRetried = false;
 }
 
@@ -120,6 +134,11 @@ bool HostPool::mayBePool() const
     const bool keepsConnections
         = m_ownReleases >= leastOwnReleases && !m_hasMovedHolder && 4 * m_strandedAskers <= m_ownReleases;
     return m_hasSeveralConnections && !keepsConnections;
+}
+
+bool HostPool::retriesUntilServed() const
+{
+    return m_silences >= leastPoolSilences && 3 * m_silences >= m_servedSpells;
 }
 
 size_t HostPool::approximateBytes() const

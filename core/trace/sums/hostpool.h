@@ -16,8 +16,9 @@ class HostPool {
 public:
     /// A refusal, or a read of the held key.
     void noteLook(const TracePeer& peer, qint64 timeUs);
-    /// Call this after the waits that the acquisition ends were added.
-    void noteAcquisition(const TracePeer& peer, qint64 timeUs);
+    /// Call this after the waits that the acquisition ends were added. Returns the rest of the time for which the
+    /// host had kept asking, which is a wait only if retriesUntilServed().
+    [[nodiscard]] PeriodSum noteAcquisition(const TracePeer& peer, qint64 timeUs);
     /// `isByAcquirer`: the connection that acquired the lock has also released it.
     void noteRelease(bool isByAcquirer);
     /// Returns the part of one connection's wait that no other connection of the host has already accounted for.
@@ -27,6 +28,9 @@ public:
     [[nodiscard]] bool mayBePool() const;
     /// Whether the host has repeatedly asked again on another connection, as a waiting thread on a pool does.
     [[nodiscard]] bool hasAlternated() const { return m_alternations > 2; }
+    /// Whether the host asks in quick succession, and often falls silent once it has acquired the lock. Requests that
+    /// are each refused once would keep coming.
+    [[nodiscard]] bool retriesUntilServed() const;
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
@@ -54,6 +58,10 @@ private:
     qint64 m_lookedUs = 0;
     qint64 m_pauseUs = 0; // the longest between two looks of the open spell
     qint64 m_acquiredUs = 0;
+    qint64 m_spellLooks = 0; // of the open spell
+    qint64 m_servedPauseUs = 0; // m_pauseUs of the previous spell, if it was one of quick retries and was served
+    qint64 m_servedSpells = 0; // the number of such spells
+    qint64 m_silences = 0; // that have followed them
     qint64 m_alternations = 0;
     qint64 m_ownReleases = 0;
     qint64 m_strandedAskers = 0; // connections that fell silent when another one acquired the lock

@@ -68,6 +68,12 @@ std::pair<PeriodSum, WaitBound> TalliedClient::waits(const HostPool* pool) const
     all.add(byReading.counted(isPooled));
 
     // No single connection of a pool need show the rhythm of a waiting thread.
+    if (pool && pool->retriesUntilServed() && !hasLinkedWaits()) {
+        for (const PeriodSum& part : { byRhythm.byHost, withNewTokens.byHost, untilServed })
+            all.add(part);
+        return { all, WaitBound::AtLeast };
+    }
+
     const bool hasAsked = sums.refusals > 0 || habit.acquiredUs() != 0;
     const bool mayMissWaits
         = pool && (byReading.byConnection.count > 0 || (pool->hasAlternated() && hasAsked && !hasLinkedWaits()));
@@ -87,7 +93,7 @@ std::pair<PeriodSum, WaitBound> TalliedClient::waits(const HostPool* pool) const
 
 void TalliedClient::clearUndecidedWaits()
 {
-    retried = jointWaits = {};
+    retried = untilServed = jointWaits = {};
     byReading = byRhythm = withNewTokens = {};
 }
 
@@ -197,10 +203,10 @@ void KeyTally::noteLook(const TracePeer& peer, qint64 timeUs)
     m_poolBytes += entry->second.approximateBytes();
 }
 
-void KeyTally::noteAcquisition(const TracePeer& peer, qint64 timeUs)
+void KeyTally::noteAcquisition(quint64 id, const TracePeer& peer, qint64 timeUs)
 {
     if (const auto pool = m_pools.find(peer.host); pool != m_pools.end())
-        pool->second.noteAcquisition(peer, timeUs);
+        client(id).untilServed.add(pool->second.noteAcquisition(peer, timeUs));
 }
 
 void KeyTally::noteRelease(const TracePeer& peer, bool isByAcquirer)

@@ -59,6 +59,7 @@ struct TalliedClient {
     UnlinkedWaits byReading;
     UnlinkedWaits byRhythm; ///< like `retried`
     UnlinkedWaits withNewTokens; ///< the same; nor if it turns out to repeat its tokens, as for several requests
+    PeriodSum untilServed; ///< see HostPool::noteAcquisition()
     bool hasRhythmWaits = false;
 
     // Threads without tokens move between the connections of a pool. Taken together, they are at least one waiter.
@@ -100,7 +101,7 @@ public:
     void endJointWait(quint64 id, const TracePeer& peer, qint64 timeUs);
     /// See HostPool.
     void noteLook(const TracePeer& peer, qint64 timeUs);
-    void noteAcquisition(const TracePeer& peer, qint64 timeUs);
+    void noteAcquisition(quint64 id, const TracePeer& peer, qint64 timeUs);
     void noteRelease(const TracePeer& peer, bool isByAcquirer);
     /// The lock was free in this period. Call this before the waits that end with it.
     void noteFreePeriod(qint64 sinceUs, qint64 untilUs);

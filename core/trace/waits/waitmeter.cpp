@@ -156,7 +156,7 @@ void WaitMeter::countAcquisition(
     // A throttle is never released, and refuses requests that do not wait.
     if (token.linksNoAttempts() && m_releasedUs != 0)
         m_tally.endJointWait(clientId, *peer, nowUs);
-    m_tally.noteAcquisition(*peer, nowUs);
+    m_tally.noteAcquisition(clientId, *peer, nowUs);
     habit.noteAcquisition(traceAskerId(peer, token), token, nowUs);
 }
 

@@ -4,15 +4,13 @@
 #include "base/lookup.h"
 #include "locks/lockage.h"
 #include "watch/state/fieldowners.h"
+#include "watch/state/lockdeadlines.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
 namespace {
-
-/// A TTL comes in whole milliseconds, and so does the server's comparison with it.
-constexpr Milliseconds fieldDeadlineTolerance { 3 };
 
 LockRecord recordOfField(const LockRecord& record, const LockHolder& field, SteadyTime deadline)
 {
@@ -46,7 +44,8 @@ std::vector<EndedField> endedFieldsOf(const LockStore::Slot& slot, const LockRea
             continue;
 
         const SteadyTime deadline = slot.verifiedAt + Milliseconds(std::min(field.ttlMs, maximumTtlMs));
-        const auto error = fieldDeadlineTolerance + std::chrono::microseconds(slot.uncertaintyUs);
+        // The server measured the TTL a little before its reply arrived.
+        const auto error = socketSkew + std::chrono::microseconds(slot.uncertaintyUs);
         EndEvidence evidence;
         evidence.isDue = deadline - error <= readAt;
         evidence.isStale = record.state == LockState::Stale;

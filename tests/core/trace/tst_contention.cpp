@@ -256,6 +256,7 @@ private Q_SLOTS:
     void connectionsOfAPoolAddNoWaitingTime_data();
     void connectionsOfAPoolAddNoWaitingTime();
     void aPoolAtAStuckLockIsOneWaiter();
+    void skippedTurnsOnAPoolAreNoWaits();
     void distinctTokensCountOnAPool();
     void lockscopeIsNoClientOfAnothersHold();
     void lockscopeIsAClientOfWhatItAcquires();
@@ -996,6 +997,7 @@ void ContentionTest::connectionsOfAPoolAddNoWaitingTime()
 
         const ContentionFigures measured = contendedGroupOf(stage.capture).figures;
         QCOMPARE_LE(measured.waitedMs, stage.truth.waitedMs);
+        QCOMPARE_GE(4 * measured.waitedMs, stage.truth.waitedMs);
         QCOMPARE(measured.bound, WaitBound::AtLeast);
     }
 }
@@ -1013,6 +1015,19 @@ void ContentionTest::aPoolAtAStuckLockIsOneWaiter()
         QCOMPARE(measured.bound, WaitBound::AtLeast);
         QVERIFY(isWithinPercent(measured.waitedMs, stage.truth.waitedMs, 5));
         QCOMPARE_LE(measured.waitedMs, stage.truth.waitedMs + 1);
+    }
+}
+
+void ContentionTest::skippedTurnsOnAPoolAreNoWaits()
+{
+    for (const AskingStyle style : { AskingStyle::Flag, AskingStyle::NewToken }) {
+        ContendedStage stage;
+        stage.poolSize = 4;
+        stage.poolOrder = PoolOrder::InTurn;
+        for (int i = 0; i < 12; ++i)
+            stage.threads.append({ .host = 1 + i % 2, .holdMs = 300, .restMs = 1000, .retryMs = 0, .style = style });
+        stage.run(30'000);
+        QCOMPARE(contendedGroupOf(stage.capture).figures.waitedMs, 0);
     }
 }
 
