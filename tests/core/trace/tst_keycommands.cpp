@@ -669,8 +669,6 @@ void KeyCommandsTest::dropsTheLeastSuspectKeysFirst()
     QVERIFY(peak > budget / 2 && peak <= budget);
 }
 
-} // namespace lockscope
-
 void KeyCommandsTest::aCommandHasTheOutcomeOfItsStep()
 {
     const QList<std::tuple<int, QByteArrayList, StepOutcome, CommandOutcome>> endings {
@@ -696,6 +694,8 @@ void KeyCommandsTest::aCommandHasTheOutcomeOfItsStep()
         QVERIFY(std::ranges::count(steps, stepOutcome, &HoldStep::outcome) > 0);
     }
 }
+
+} // namespace lockscope
 
 QTEST_GUILESS_MAIN(lockscope::KeyCommandsTest)
 #include "tst_keycommands.moc"
