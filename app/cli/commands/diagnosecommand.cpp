@@ -19,6 +19,7 @@
 #include "cli/session/tracesteps.h"
 #include "deployment/diagnosisfeed.h"
 #include "deployment/factreader.h"
+#include "locks/status/listentext.h"
 #include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"
 
@@ -147,6 +148,7 @@ DiagnoseCommand::DiagnoseCommand()
         Cli::tr("also save the incident report to this file (HTML for .html, Markdown for .md, otherwise JSON)"),
         text(m_output) });
     add(failOnFindingsOption(m_failsOnFindings));
+    add(listenOption(invocation()));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));
@@ -244,6 +246,8 @@ Result<int> DiagnoseCommand::run(Session& session)
     if (const Status scanned = scan(session, run, search); !scanned)
         return fail(scanned.error());
     search.collect();
+    if (const QString why = lowMemoryText(run.period().locks().status()); !why.isEmpty())
+        session.note(why);
 
     // The view stands still while the question about MONITOR is open, so it needs the named key before that.
     if (LiveView::isPossible(session) && !m_isPassive && !invocation().yes)

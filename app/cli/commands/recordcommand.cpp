@@ -106,6 +106,7 @@ RecordCommand::RecordCommand()
     add(rulesOption(m_rulesFile));
     add({ "share", "PATH", Cli::tr("offer history and alerts to --recorder on this Unix socket, and accept silences"),
         text(m_sharePath) });
+    add(listenOption(invocation()));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));

@@ -541,14 +541,7 @@ WatchCommand::WatchCommand()
     add({ "in", "FILE", Cli::tr("replay a recording instead of watching a server"), text(m_wishes.recording) });
     add({ "speed", "N", Cli::tr("replay speed for --in (default: 1)"), rate(m_wishes.speed) });
     add({ "since", "WHEN", Cli::tr("start time of the replay (with --in)"), moment(m_wishes.sinceMs) });
-    const auto readListen = oneOf(
-        { QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"), QStringLiteral("poll") },
-        watch.listen, &listenChoiceByName);
-    add({ "listen", "auto|notifications|tracking|poll", Cli::tr("method used to detect changes (default: auto)"),
-        [this, readListen](const QString& name) {
-            invocation().isListenGiven = true;
-            return readListen(name);
-        } });
+    add(listenOption(invocation()));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));

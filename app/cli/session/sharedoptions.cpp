@@ -404,6 +404,18 @@ Option deepOption(Invocation& invocation)
         flag(invocation.deployment.watch.deep) };
 }
 
+Option listenOption(Invocation& invocation)
+{
+    const auto read = oneOf(
+        { QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"), QStringLiteral("poll") },
+        invocation.deployment.watch.listen, &listenChoiceByName);
+    return { "listen", "auto|notifications|tracking|poll", Cli::tr("method used to detect changes (default: auto)"),
+        [&invocation, read](const QString& name) {
+            invocation.isListenGiven = true;
+            return read(name);
+        } };
+}
+
 Option armOption(Invocation& invocation)
 {
     invocation.mayWrite = true;

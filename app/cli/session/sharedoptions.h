@@ -21,6 +21,7 @@ namespace lockscope::cli {
 [[nodiscard]] Option budgetOption(Invocation& invocation);
 /// `--deep`: disables sampling.
 [[nodiscard]] Option deepOption(Invocation& invocation);
+[[nodiscard]] Option listenOption(Invocation& invocation);
 [[nodiscard]] Option armOption(Invocation& invocation);
 [[nodiscard]] Option reasonOption(Invocation& invocation);
 [[nodiscard]] std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArray>& token);

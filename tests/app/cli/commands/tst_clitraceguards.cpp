@@ -354,7 +354,7 @@ void CliTraceGuardsTest::aWatchSaysWhyItPolls()
 {
     TraceFixture fixture(program, commandWords("--maxmemory 20mb"));
     fixture.cli.setEnvironment(QStringLiteral("XDG_DATA_HOME"), fixture.cli.path(QStringLiteral("data")));
-    for (const char* command : { "watch", "record", "watch --listen tracking" }) {
+    for (const char* command : { "watch", "record", "watch --listen tracking", "record --listen notifications" }) {
         const auto process = fixture.cli.startWithProgress(commandWords(command));
         QVERIFY(CliFixture::waitUntilWatching(*process));
         process->terminate();
@@ -362,6 +362,9 @@ void CliTraceGuardsTest::aWatchSaysWhyItPolls()
         const qsizetype notes = QByteArray(command).contains("--listen") ? 0 : 1;
         QVERIFY2(said.count("less memory is free") == notes, said.constData());
     }
+    const QStringList diagnose = commandWords("diagnose --no-trace --duration 1s");
+    QVERIFY(fixture.cli.run(diagnose).err.contains("less memory is free"));
+    QCOMPARE(fixture.cli.run(diagnose + commandWords("--listen tracking")).err, "");
 }
 
 void CliTraceGuardsTest::aDiagnosisReportsEvictions()
