@@ -316,12 +316,12 @@ void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass_data()
         QTest::addRow("%s, %s, %s", key, acl, command)
             << QByteArray(key) << QByteArray(acl) << commandWords(command) << status;
     };
-    row("lock:import", "resetkeys", "diagnose --no-trace", 1);
+    row("lock:import", "resetkeys", "diagnose --force", 1);
     row("lock:import", "resetkeys", "trace --force", 1);
-    row("page:1", "resetkeys", "diagnose --no-trace", 0);
+    row("page:1", "resetkeys", "diagnose --force", 0);
     row("page:1", "resetkeys", "trace --force", 0);
     row("lock:import", "-monitor", "diagnose --force", 0);
-    row("lock:import", "allkeys", "diagnose --no-trace --db 1", 0);
+    row("lock:import", "allkeys", "diagnose --force --db 1", 0);
 }
 
 void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass()
@@ -406,7 +406,8 @@ void CliTraceGuardsTest::evictedLocksComeFirst()
     evictVolatileKeys(fixture);
     const CliResult result = CliFixture::finish(*process);
     const QByteArray firstLine = result.out.split('\n').first();
-    QVERIFY2(firstLine.startsWith("1 ") && firstLine.contains(" 1 known lock"), result.out.constData());
+    QVERIFY2(firstLine.contains("problems: 1. The server evicted 1 key during the diagnosis. 1 known lock vanished."),
+        result.out.constData());
     QCOMPARE(result.status, 5);
 }
 
