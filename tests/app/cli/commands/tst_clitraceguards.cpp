@@ -316,12 +316,12 @@ void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass_data()
         QTest::addRow("%s, %s, %s", key, acl, command)
             << QByteArray(key) << QByteArray(acl) << commandWords(command) << status;
     };
-    row("lock:import", "resetkeys", "diagnose --no-trace", 1);
+    row("lock:import", "resetkeys", "diagnose --force", 1);
     row("lock:import", "resetkeys", "trace --force", 1);
-    row("page:1", "resetkeys", "diagnose --no-trace", 0);
+    row("page:1", "resetkeys", "diagnose --force", 0);
     row("page:1", "resetkeys", "trace --force", 0);
     row("lock:import", "-monitor", "diagnose --force", 0);
-    row("lock:import", "allkeys", "diagnose --no-trace --db 1", 0);
+    row("lock:import", "allkeys", "diagnose --force --db 1", 0);
 }
 
 void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass()
@@ -354,7 +354,7 @@ void CliTraceGuardsTest::aWatchSaysWhyItPolls()
 {
     TraceFixture fixture(program, commandWords("--maxmemory 20mb"));
     fixture.cli.setEnvironment(QStringLiteral("XDG_DATA_HOME"), fixture.cli.path(QStringLiteral("data")));
-    for (const char* command : { "watch", "record", "watch --listen tracking" }) {
+    for (const char* command : { "watch", "record", "watch --listen tracking", "record --listen notifications" }) {
         const auto process = fixture.cli.startWithProgress(commandWords(command));
         QVERIFY(CliFixture::waitUntilWatching(*process));
         process->terminate();
@@ -362,6 +362,9 @@ void CliTraceGuardsTest::aWatchSaysWhyItPolls()
         const qsizetype notes = QByteArray(command).contains("--listen") ? 0 : 1;
         QVERIFY2(said.count("less memory is free") == notes, said.constData());
     }
+    const QStringList diagnose = commandWords("diagnose --no-trace --duration 1s");
+    QVERIFY(fixture.cli.run(diagnose).err.contains("less memory is free"));
+    QCOMPARE(fixture.cli.run(diagnose + commandWords("--listen tracking")).err, "");
 }
 
 void CliTraceGuardsTest::aDiagnosisReportsEvictions()
@@ -403,7 +406,8 @@ void CliTraceGuardsTest::evictedLocksComeFirst()
     evictVolatileKeys(fixture);
     const CliResult result = CliFixture::finish(*process);
     const QByteArray firstLine = result.out.split('\n').first();
-    QVERIFY2(firstLine.startsWith("1 ") && firstLine.contains(" 1 known lock"), result.out.constData());
+    QVERIFY2(firstLine.contains("problems: 1. The server evicted 1 key during the diagnosis. 1 known lock vanished."),
+        result.out.constData());
     QCOMPARE(result.status, 5);
 }
 
