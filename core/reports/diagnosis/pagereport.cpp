@@ -40,16 +40,10 @@ QStringList pageTableLines(const QList<QStringList>& table)
     return lines;
 }
 
-QString shortenedPageText(const QString& text, const PageReport& report)
-{
-    return withShortKeys(text, report.keys, report.clients);
-}
-
-/// Only the texts are shortened, because the picture would pass for random text.
 QByteArray pageReportHtml(const PageReport& report)
 {
-    const auto element = [&report](const char* tag, const QString& text, const QString& attributes = {}) {
-        return text.isEmpty() ? QString() : htmlElement(tag, shortenedPageText(text, report), attributes);
+    const auto element = [](const char* tag, const QString& text, const QString& attributes = {}) {
+        return text.isEmpty() ? QString() : htmlElement(tag, text, attributes);
     };
 
     QString body;
@@ -67,7 +61,7 @@ QByteArray pageReportHtml(const PageReport& report)
             QStringLiteral(" style=\"white-space:pre-wrap\""));
         body += element("pre", pageTableLines(section.table).join(u'\n'));
     }
-    return htmlReportPage(shortenedPageText(report.title, report), body);
+    return htmlReportPage(report.title, body, report.keys, report.clients);
 }
 
 } // namespace
@@ -101,7 +95,7 @@ QString pageReportText(const PageReport& report)
             blocks += QString(section.heading + u'\n' + lines.join(u'\n')).trimmed();
     }
     blocks.removeAll(QString());
-    return shortenedPageText(blocks.join(u"\n\n"), report) + u'\n';
+    return withShortKeys(blocks.join(u"\n\n"), report.keys, report.clients) + u'\n';
 }
 
 QByteArray pageReportFile(const PageReport& report, const QString& fileName)
