@@ -242,8 +242,10 @@ KeyWaits::Failure KeyTrace::noteFailure(const LockEffect& effect, const TokenFac
         hold.hasRefusedHolder = hold.hasRefusedHolder || hold.peers.contains(effect.peer());
     m_mistakes.noteFailure(effect.peer(), token);
     const KeyWaits::Failure failure = waits().noteFailure(effect, token, m_isKnown, isAmbiguous);
-    if (holds().size() == 1 && openHolds().front().isExact
-        && effect.timeUs - openHolds().front().sinceUs < longestRaceUs)
+    const bool isRace = holds().size() == 1 && openHolds().front().isExact
+        && effect.timeUs - openHolds().front().sinceUs < longestRaceUs;
+    // An operator who asks for the lock is no sign that the hold blocks work.
+    if (isRace || (failure.isRefusal && isLockscopeClientName(effect.peer()->knownName)))
         waits().excuseRefusal();
     m_usage.noteProtocol(failure.repeatsUniqueToken && !m_usage.isReadAsCache());
     return failure;

@@ -136,6 +136,7 @@ private Q_SLOTS:
     void processesDeadlockThroughRenewals();
     void liveFieldLockAndFreeSession();
     void onlyAClientOfTheKeyHoldsWhatBeganInTheTrace();
+    void anOperatorsAcquireIsNoWaiter();
 };
 
 // scripts/try-servers.sh runs this against other versions of Redis and Valkey.
@@ -549,6 +550,21 @@ void TraceModelTest::onlyAClientOfTheKeyHoldsWhatBeganInTheTrace()
         }
     }
     QVERIFY(named > 300);
+}
+
+void TraceModelTest::anOperatorsAcquireIsNoWaiter()
+{
+    for (const bool isOperator : { false, true }) {
+        MonitorCapture capture = heldLock();
+        capture.command(modelClient(2), { "CLIENT", "SETNAME", isOperator ? "lockscope-operations" : "billing" });
+        for (int attempt = 0; attempt < 10; ++attempt) {
+            tick(capture, 200);
+            capture.setNx(modelClient(2), modelKey, modelToken(2));
+        }
+        const TracedLock lock = modelLock(capture);
+        QCOMPARE(lock.waiters.isEmpty(), isOperator);
+        QCOMPARE(lock.refusalsOnHold == 0, isOperator);
+    }
 }
 
 QTEST_GUILESS_MAIN(TraceModelTest)
