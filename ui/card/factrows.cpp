@@ -135,10 +135,11 @@ void FactRows::addLine()
     line.box->addWidget(line.text);
     line.box->addWidget(line.remark, 1);
 
-    const int row = int(m_lines.size());
+    // In the same row, the table would remove the spacing between the columns, even while it is hidden.
+    const int row = 2 * int(m_lines.size());
     m_grid->addWidget(line.title, row, 0, Qt::AlignTop);
     m_grid->addLayout(line.box, row, 1);
-    m_grid->addWidget(line.table, row, 0, 1, 2);
+    m_grid->addWidget(line.table, row + 1, 0, 1, 2);
     m_lines.append(line);
 }
 
