@@ -205,8 +205,8 @@ std::vector<TraceSeed> TraceRun::seedsOf(const Node& node) const
 {
     std::vector<TraceSeed> seeds;
     const TopologyMap& map = m_setting.map;
-    if (const std::optional<QByteArray> key = m_request.scope.namedKey();
-        key && (m_request.scope.key || map.kind != Topology::Cluster || map.masterOf(*key) == node.master)) {
+    if (const std::optional<QByteArray> key = m_request.scope.namedKey(); key && !isShortKey(*key)
+        && (m_request.scope.key || map.kind != Topology::Cluster || map.masterOf(*key) == node.master)) {
         const qint32 database = m_request.scope.databases.value(0, map.masters[node.master].spec.database);
         seeds.push_back({ *key, database });
     }

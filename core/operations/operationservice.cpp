@@ -136,8 +136,6 @@ void takeGrant(AuditOutcome& outcome, Result<ReleaseReceipt>& receipt)
 
 void takeGrant(AuditOutcome& /*outcome*/, const Result<AskReport>& /*asked*/) { }
 
-QString fingerprintOf(const QByteArray& token) { return auditedFingerprint(token); }
-
 // What was done is done, and the intent is on disk.
 void warnUnwritten(const Status& written)
 {
@@ -326,7 +324,7 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
                     follows->next[i] = checked;
                     if (isRecorded && auditId > 0 && checked.kind != NextHolder::Kind::Unknown)
                         follows->aftermaths.append(
-                            { auditId, fingerprintOf(checked.token), checked.afterMs, checked.watchedMs });
+                            { auditId, auditedFingerprint(checked.token), checked.afterMs, checked.watchedMs });
                     if (--follows->awaited > 0)
                         return;
 
@@ -402,7 +400,7 @@ template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T
         intent.action = act.action;
         intent.family = target.isQuorum() ? "redlock" : act.family.isEmpty() ? "plain" : act.family;
         intent.key = act.key;
-        intent.tokenFingerprint = fingerprintOf(act.token);
+        intent.tokenFingerprint = auditedFingerprint(act.token);
         intent.reason = *act.audit;
         intent.environment = m_gate->environment();
         if (act.foreign) {
@@ -446,7 +444,7 @@ template <typename T> void OperationService::performRecorded(OwnAct<T> act, qint
         AuditOutcome outcome;
         outcome.intentId = intentId;
         outcome.outcome = outcomeName(action, error);
-        outcome.tokenFingerprint = fingerprintOf(token);
+        outcome.tokenFingerprint = auditedFingerprint(token);
         outcome.error = error ? errorMessage(withoutLeftoverTokens(*error)) : QString();
         takeGrant(outcome, result);
         if (intentId > 0)

@@ -310,6 +310,11 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
             const bool isCause = held.ended == HoldEnd::Expired
                 ? isShorteningOf(entry, name.database, print, held)
                 : isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored);
+            // Without a fingerprint, only the time tells the released hold from the next one.
+            const bool lacksPrint
+                = print.isEmpty() || (entry.tokenFingerprint.isEmpty() && entry.outcomeFingerprint.isEmpty());
+            if (lacksPrint && held.ended != HoldEnd::Forced && held.fromMs > std::max(entry.atMs, entry.outcomeAtMs))
+                continue;
             // A recording has only addresses, but its recorder could recognize the server under another one.
             if ((held.ended != HoldEnd::Forced && !wasSentTo(entry, servers)) || !isCause)
                 continue;

@@ -194,7 +194,8 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
     if (history.intervals.empty())
         session.note(Cli::tr("no matching locks were held in the recorded period"));
-    if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
+    const bool mayBePartOfToken = !query.holder.isEmpty() && !isShortNumber(query.holder.toUtf8());
+    if (history.intervals.empty() && mayBePartOfToken && history.tokenPrefixes.isEmpty())
         session.note(Cli::tr(
             "--holder can match part of a token only if the recording was made with the --token-prefix option"));
     session.note(coveredText(history, query.sinceMs));

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
+#include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
 #include "cli/options/tablechoice.h"
 #include "cli/output/locklisting.h"
@@ -43,7 +44,8 @@ qsizetype lockCount(const LockSnapshot& snapshot)
 QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& invocation)
 {
     QStringList texts;
-    if (const QByteArray pattern = invocation.key(); !pattern.isEmpty() && !pattern.contains('*'))
+    if (const QByteArray pattern = invocation.key();
+        !pattern.isEmpty() && !pattern.contains('*') && !isShortKey(pattern))
         texts += Cli::tr("a pattern must match the whole key. To match part of a key, use '*%1*'")
                      .arg(displayText(pattern));
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)

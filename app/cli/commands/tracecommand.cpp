@@ -188,7 +188,7 @@ Result<int> TraceCommand::run(Session& session)
     if (report)
         takeWholeKey(m_request.scope, *report);
     if (report && m_showsCommands)
-        CommandFollower(session, m_request.scope.key.value_or(QByteArray())).finish(*report);
+        CommandFollower(session, invocation().key()).finish(*report);
     return report ? present(session, *report, problemsBeyondFindings(*report)) : fail(report.error());
 }
 

@@ -2,6 +2,7 @@
 #include "cli/session/commandfollower.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "cli/output/clitext.h"
 #include "cli/session/session.h"
 #include "reports/activityreport.h"
@@ -26,6 +27,11 @@ void CommandFollower::followTrace()
 
 void CommandFollower::print(const TraceReport& report)
 {
+    for (const TracedLock& lock : report.locks) {
+        if (isShortKeyOf(m_key, lock.key))
+            m_key = lock.key;
+    }
+
     const QList<KeyCommand> commands
         = report.activity ? report.activity->followedAfter(m_position) : QList<KeyCommand>();
     if (commands.isEmpty())

@@ -24,7 +24,7 @@ private:
     void print(const TraceReport& report);
 
     Session& m_session;
-    const QByteArray m_key;
+    QByteArray m_key; // a short form, until the trace has seen its key
     TraceActivity::Position m_position;
     bool m_hasPrinted = false;
 };

@@ -77,9 +77,10 @@ TruncatedKey truncatedKeyAt(QStringView text, qsizetype at, QStringView shown)
     while (seen.tail > 0 && !text.sliced(at + 1).startsWith(shown.last(seen.tail)))
         --seen.tail;
 
-    // A tail that ends within a word belongs to another key.
+    // A tail that ends within a word belongs to another key, and one before a digest to a short form.
     const qsizetype end = at + 1 + seen.tail;
-    const bool endsWord = end == text.size() || text[end].unicode() > 0x7f || !text[end].isLetterOrNumber();
+    const char next = end < text.size() ? text[end].toLatin1() : ' ';
+    const bool endsWord = !isLetter(next) && !isDigit(next) && next != keyDigestMark;
     return seen.head > 0 && seen.tail > 0 && seen.size() < shown.size() && endsWord ? seen : TruncatedKey();
 }
 

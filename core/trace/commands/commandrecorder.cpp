@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/commandrecorder.h"
 
+#include "trace/keys/tracedkeys.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -63,7 +65,7 @@ bool CommandRecorder::isWanted(qint32 database, std::string_view key) const
     if (key.size() > MonitorParser::longestArgument)
         return false;
     const quint64 id = traceKeyId(database, key);
-    return isFollowed(id) || m_slots.contains(id) || (m_namedKey && traceView(*m_namedKey) == key);
+    return isFollowed(id) || m_slots.contains(id) || isNamedTraceKey(m_namedKey, traceBytes(key));
 }
 
 bool CommandRecorder::needsAllWords(const MonitorLine& line) const
@@ -184,7 +186,7 @@ CommandRecorder::Slot& CommandRecorder::writableSlot(const Target& target, qint6
 {
     Slot& slot = m_slots[target.id];
     if (!slot.commands) {
-        slot.isNamed = m_namedKey && traceView(*m_namedKey) == target.key;
+        slot.isNamed = isNamedTraceKey(m_namedKey, traceBytes(target.key));
         slot.commands = std::make_shared<KeyCommands>();
         slot.commands->sinceUs = slot.isNamed ? m_firstUs : nowUs;
     } else if (std::exchange(slot.isInSnapshot, false)) {

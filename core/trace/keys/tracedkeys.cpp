@@ -45,9 +45,14 @@ int tracedKeyImportance(const TracedKey& key)
 
 } // namespace
 
+bool isNamedTraceKey(const std::optional<QByteArray>& named, QByteArrayView key)
+{
+    return named && (QByteArrayView(*named) == key || isShortKeyOf(*named, key));
+}
+
 bool isInTraceScope(const TraceScope& scope, qint32 database, const QByteArray& key, const QString& family)
 {
-    const bool isKey = !scope.key || *scope.key == key || isShortKeyOf(*scope.key, key);
+    const bool isKey = !scope.key || isNamedTraceKey(scope.key, key);
     return isKey && (scope.databases.isEmpty() || scope.databases.contains(database))
         && (scope.matches.isEmpty() || globsMatch(scope.matches, key))
         && (scope.families.isEmpty() || scope.families.contains(family));
@@ -100,8 +105,7 @@ std::span<const quint64> TracedKeys::membersOf(quint64 keyId) const
 
 bool TracedKeys::isLockName(QByteArrayView key) const
 {
-    return lockWordIn(key) >= LockWord::Semaphore || (m_namedKey && QByteArrayView(*m_namedKey) == key)
-        || m_registry.isDeclaredName(key);
+    return lockWordIn(key) >= LockWord::Semaphore || isNamedTraceKey(m_namedKey, key) || m_registry.isDeclaredName(key);
 }
 
 void TracedKeys::noteIfSought(TracedKey& key, QByteArrayView name)
@@ -120,7 +124,7 @@ TracedKey& TracedKeys::insert(quint64 id, qint32 database, QByteArrayView key, K
     // An evicted key may have changed holder unnoticed.
     TracedKey added { KeyTrace(std::max(m_epochUs, m_evictedUs)), key.toByteArray(), database, type, id };
     added.isNamedLock = isLockName(key);
-    added.isPinned = m_namedKey && QByteArrayView(*m_namedKey) == key;
+    added.isPinned = isNamedTraceKey(m_namedKey, key);
     noteIfSought(added, key);
     added.epoch = m_epoch;
     m_bytes += added.approximateBytes();

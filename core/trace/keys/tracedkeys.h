@@ -136,6 +136,8 @@ private:
     qint64 m_evictedUs = 0; // when keys were last dropped
 };
 
+/// Whether the operator has named this key, possibly by its short form.
+[[nodiscard]] bool isNamedTraceKey(const std::optional<QByteArray>& named, QByteArrayView key);
 /// Whether a report with this scope includes the lock for its own sake.
 [[nodiscard]] bool isInTraceScope(
     const TraceScope& scope, qint32 database, const QByteArray& key, const QString& family);

@@ -138,6 +138,7 @@ void CliLeaksTest::notesAndReportsHaveShortKeys()
     const CliResult traced
         = run("trace " + form + " --json --in " + pathOf("capture") + " --out " + pathOf("trace.html"));
     QVERIFY2(traced.out.contains(leakedJobKey), traced.err.constData());
+    QVERIFY(run("trace " + form + " --commands --in " + pathOf("capture")).out.contains("10.0.0.2:5000  SET"));
     const QByteArray page = contentsOf("trace.html");
     QVERIFY2(page.contains(form) && !page.contains(leakedJobPart), page.constData());
 }

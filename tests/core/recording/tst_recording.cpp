@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aClockThatIsSetBackBreaksNothing();
     void waitersAreRemembered();
     void aForcedEndHasItsReason();
+    void aReleaseWithoutFingerprintEndsNoLaterHold();
     void theStatisticsAddUp();
     void totalsSayWhichDurationsAreNotExact();
     void aReplayTellsTheSameAgain();
@@ -579,6 +580,30 @@ void RecordingTest::aCutHoldsItsPart()
     QVERIFY(!cutRecording(*whole, options, file));
     VERIFY_RESULT(Recording::open(file));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files).size(), 2);
+}
+
+void RecordingTest::aReleaseWithoutFingerprintEndsNoLaterHold()
+{
+    AuditEntry act;
+    act.key = "a";
+    act.action = QString::fromLatin1(auditaction::forceRelease);
+    act.outcome = QStringLiteral("released");
+    act.atMs = wallMs() + 1000;
+    for (const char* token : { "4242", "4243", "t" }) {
+        const LockRecord record = lock("a", token, 0);
+        happens(LockEventKind::Acquired, record);
+        m_clock.advance(1s);
+        happens(LockEventKind::Released, record);
+        m_clock.advance(100ms);
+    }
+    end();
+
+    LockHistory all = history();
+    noteForcedEnds(all, { act });
+    QCOMPARE(all.intervals.size(), size_t(3));
+    QCOMPARE(all.intervals[0].ended, HoldEnd::Forced);
+    QCOMPARE(all.intervals[1].ended, HoldEnd::Released);
+    QCOMPARE(all.intervals[2].ended, HoldEnd::Released);
 }
 
 void RecordingTest::hiddenNamesAreTheSameEverywhere()

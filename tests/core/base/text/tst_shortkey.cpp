@@ -44,6 +44,7 @@ void ShortKeyTest::randomTextIsShortened()
         QVERIFY(isShortKeyOf(text.toUtf8(), key));
         QVERIFY(!isShortKeyOf(text.toUtf8(), QByteArray(key + 'x')));
         QCOMPARE(shortKeyText(text.toUtf8()), text);
+        QCOMPARE(withShortKeys(text, { key }), text);
     }
     QVERIFY(!isShortKeyOf(shortKeyText(firstJobKey).toUtf8(), secondJobKey));
 }
