@@ -4,6 +4,7 @@
 #include "assessment/earlierage.h"
 #include "assessment/holdidentity.h"
 #include "base/config/typedbytes.h"
+#include "families/publictoken.h"
 #include "locks/renewedtoken.h"
 #include "recording/recordedlock.h"
 
@@ -128,6 +129,9 @@ bool hasSameHolder(const LockRecord& before, const LockRecord& now)
     const auto isPrintOf = [](const QByteArray& print, const QByteArray& token) {
         return isFingerprint(print) && print == shownPrint(tokenPrintOf(token));
     };
+    // What is remembered of a secret has no token.
+    if (!before.hasToken && PublicToken(now).isSecret())
+        return true;
     return before.hasToken == now.hasToken
         && (continuesToken(before, now) || isPrintOf(before.token, now.token) || isPrintOf(now.token, before.token));
 }

@@ -16,7 +16,8 @@ namespace {
 
 bool hasEarlierToken(const LockRecord& lock, const LockRecord& earlier)
 {
-    return earlier.token == anyShortNumberPrint ? isShortNumber(lock.token) : hasFingerprint(lock.token, earlier.token);
+    const bool mayBeAnyNumber = !earlier.hasToken || earlier.token == anyShortNumberPrint;
+    return mayBeAnyNumber ? isShortNumber(lock.token) : hasFingerprint(lock.token, earlier.token);
 }
 
 /// Whether the earlier record knows a greater age, or the exact start of the hold.
@@ -178,7 +179,8 @@ void EarlierHolds::replace(std::vector<LockRecord> holds, bool needsProof)
     table.reserve(std::min<qsizetype>(std::ssize(holds), mostHolds));
     for (size_t i = 0; i < holds.size() && table.size() < mostHolds; ++i) {
         const std::pair place(holds[i].database, holds[i].key);
-        if (holds[i].hasToken)
+        // A recording has no token of a string that is a short number.
+        if (holds[i].hasToken || holds[i].type == KeyType::String)
             table.insert(place, { std::move(holds[i]) });
     }
     const std::lock_guard guard(m_mutex);

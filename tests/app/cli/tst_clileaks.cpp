@@ -8,6 +8,7 @@
 
 #include <QFile>
 #include <QJsonArray>
+#include <QSet>
 #include <QTest>
 
 namespace lockscope {
@@ -23,6 +24,7 @@ private Q_SLOTS:
     void notesAndReportsHaveShortKeys();
     void aShortFormNamesOneKeyInEveryCommand();
     void aShortNumberHasNoStoredOrSentFingerprint();
+    void anAlertWithoutFingerprintOutlivesARestart();
     void aPasswordCommandIsOnlyOnStandardOutput();
 
 private:
@@ -145,8 +147,8 @@ void CliLeaksTest::notesAndReportsHaveShortKeys()
 
 void CliLeaksTest::aShortFormNamesOneKeyInEveryCommand()
 {
-    for (const QByteArray& key : { leakedJobKey, neighborJobKey })
-        ask("SET " + key + ' ' + jobToken + " PX 600000");
+    ask("SET " + leakedJobKey + ' ' + jobToken + " PX 600000");
+    ask("SET " + neighborJobKey + " 9f86d081884c7d659a2feaa0c55ad015 PX 600000");
     const QByteArray form = shortKeyText(leakedJobKey).toUtf8();
     const QByteArrayList lines { "show --json KEY", "show --json --key KEY", "list --json KEY",
         "list --json --match KEY", "list --json --filter KEY", "list --json --filter key==KEY",
@@ -178,7 +180,7 @@ void CliLeaksTest::aShortNumberHasNoStoredOrSentFingerprint()
     const auto recorder = m_cli->start(words("record --alerts"));
     QTRY_VERIFY_WITH_TIMEOUT(
         contentsOf("short").contains("yanzhengma") && contentsOf("short").contains("web-3"), 30'000);
-    for (const QJsonObject& alert : told()) {
+    for (const QList<QJsonObject> alerts = told(); const QJsonObject& alert : alerts) {
         QVERIFY(alert[u"mend"].isNull());
         QVERIFY(alert[u"diagnose"].toString().startsWith(u"lockscope-cli diagnose"));
     }
@@ -204,6 +206,30 @@ void CliLeaksTest::aShortNumberHasNoStoredOrSentFingerprint()
     QCOMPARE(ofHost[u"key"].toString(), u"lock:otp:bob");
     QVERIFY(ofHost[u"token_fingerprint"].isNull());
     QVERIFY(run("history --holder 730419").err.contains("four to eight digits"));
+}
+
+void CliLeaksTest::anAlertWithoutFingerprintOutlivesARestart()
+{
+    ask("SET lock:export 4242 PX 600000");
+    auto recorder = m_cli->startWithProgress(words("record --alerts"));
+    QVERIFY(CliFixture::waitUntilSaved(*recorder, "hook run firing"));
+    QTRY_VERIFY(!told().isEmpty());
+    stop(*recorder);
+
+    // The alert about the second lock shows that the rule has been evaluated again.
+    recorder = m_cli->startWithProgress(words("record --alerts"));
+    QVERIFY(CliFixture::waitUntilWatching(*recorder));
+    ask("SET lock:import web-3:4211 PX 600000");
+    QTRY_VERIFY_WITH_TIMEOUT(contentsOf("short").contains("lock:import"), 30'000);
+    stop(*recorder);
+
+    QSet<QString> ids;
+    for (const QList<QJsonObject> alerts = told(); const QJsonObject& alert : alerts) {
+        QCOMPARE(alert[u"state"].toString(), u"firing");
+        if (alert[u"keys"][0].toString() == u"lock:export")
+            ids += alert[u"id"].toString();
+    }
+    QCOMPARE(ids.size(), 1);
 }
 
 void CliLeaksTest::aPasswordCommandIsOnlyOnStandardOutput()
