@@ -70,7 +70,8 @@ bool forbidsOnlyInspection(const Error& error)
 
 void readForeignHold(LockRouter& router, const HoldChange& change, ForeignHoldHandler done)
 {
-    if (isTokenOfLockscope(change.token))
+    // An inspection waits for every master, and a job's own lock could expire meanwhile.
+    if (isTokenOfLockscope(change.token) || (change.isTakenToken && change.newTtl))
         return done(std::optional<ForeignHold>());
 
     const auto read = [change](LockTarget& target, ForeignHoldHandler replied) {
