@@ -10,6 +10,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/tracedevidence.h"
 #include "locks/holdend.h"
+#include "locks/ownholds.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
@@ -263,11 +264,11 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
         subject->lock = lock;
         subject->isLive = true;
     }
-    const bool mayBeNone = isPossible(*lock);
+    const bool isExempt = isPossible(*lock) || isOwnHold(*lock);
     expectOldWithoutTtl(*lock, moment);
     for (const qsizetype rule : m_recordRules) {
         const bool hasBegun = subject && !isOtherHolder && subject->find(rule);
-        const bool holds = !mayBeNone
+        const bool holds = !isExempt
             && (holdsFor(m_rules[rule], *lock, moment.now)
                 || (hasBegun && continuesFor(m_rules[rule], *lock, moment.now)));
         if (holds && !subject) {
@@ -532,14 +533,16 @@ void AlertJudge::endFindingsOfReplacedServer(bool wasWatched, const AlertMoment&
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
     if (AlertSubject* subject
-        = !m_subjects.isEmpty() && holdEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr) {
+        = !m_subjects.isEmpty() && keyHoldEndOf(event) ? m_subjects.find(event.database, event.key) : nullptr) {
         subject->endHold(endedHoldMs(event, m_locks, moment));
         awaitSuccessor(*subject, event, m_rules, moment.now);
         lookAt(moment.now);
     }
     if (isLoss(event))
         m_grouper.upheavals().noteLoss(event, m_locks.status().nodeName(event.node), moment);
-    m_selection.take(event, m_locks, moment);
+    if (!holdEndOf(event)
+        || !isOwnHoldToken(event.kind == LockEventKind::HolderChanged ? event.previousToken : event.token))
+        m_selection.take(event, m_locks, moment);
     if (const std::optional<LockIncident> incident = m_fencing.take(event, m_locks, moment))
         addIncident(*incident, moment);
 }
@@ -554,7 +557,7 @@ void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& mo
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
         const AlertRule& rule = m_rules[i];
         const bool isTooFew = incident.condition == AlertCondition::LeaseExpired && incident.occurrences < rule.number;
-        if (!rule.isOn || isTooFew || rule.condition != incident.condition || !appliesTo(rule, *lock, moment.now))
+        if (!rule.isOn || isTooFew || rule.condition != incident.condition || !rule.filter.accepts(*lock, moment.now))
             continue;
 
         // The log reports a finding of a trace again and again, but only a new observation prolongs its alert.
@@ -574,6 +577,7 @@ void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& mo
         finding.evidence = incident.evidence;
         finding.lock = lock;
         finding.endedHoldMs = incident.endedHoldMs;
+        finding.pool = incident.pool;
         if (AlertFinding* found = subject.find(i))
             m_grouper.repeat(subject, *found, std::move(finding), moment);
         else
@@ -683,7 +687,7 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
 {
     if (!m_visibility.seesAll())
         return { coverageOf(m_locks.status()), {} };
-    return alertRemarksOf(m_locks, m_subjects, m_setting.target, moment.now < m_eventsDroppedUntil, moment);
+    return alertRemarksOf(m_locks, m_subjects, m_setting.target.forOthers(), moment.now < m_eventsDroppedUntil, moment);
 }
 
 QHash<QString, qint64> AlertJudge::firingByRule() const

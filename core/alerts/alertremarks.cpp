@@ -57,10 +57,11 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
                           "whether a holder is stuck or just busy. To trace the oldest lock, run: %2")
                 .arg(QString::number(longHeld),
                     SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target)),
-            AlertText::tr("Number of locks held for more than a minute: %1. Diagnose can tell whether their holders "
-                          "are stuck or just busy.")
+            AlertText::tr("Number of locks held for more than a minute: %1. Their holders may be stuck or just busy.")
                 .arg(longHeld));
     }
+    if (const QString advice = target.passwordCommandAdvice(); !advice.isEmpty() && (stuck > 0 || oldest))
+        found.lines += advice;
     return found;
 }
 

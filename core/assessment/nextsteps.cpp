@@ -51,8 +51,8 @@ constexpr size_t mostSuggestedBatches = 10;
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
-    return PublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
-        && !holdsApplicationData(*lock) && !isUnprovenLock(*lock)
+    return !fingerprintOnScreen(*lock).isEmpty() && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
+        && !holdsApplicationData(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
 
@@ -67,10 +67,6 @@ QString dataAdvice(const LockRecord& lock)
 {
     if (holdsApplicationData(lock))
         return dataCollisionFix();
-    if (isUnprovenLock(lock)) {
-        return StepText::tr("Check whether the application uses this key as a lock, because its value may be an ID. If "
-                            "it is a lock, mark it as one.");
-    }
     return mayHoldApplicationData(lock) ? possibleDataAdvice() : QString();
 }
 
@@ -85,12 +81,23 @@ bool expiresWithoutWatchdog(const LockRecord& lock, const Assessment& verdict)
     return verdict.wasRenewed || (defaults && Milliseconds(lock.lease) <= defaults->ttl);
 }
 
+/// Whether the key and its value identify a library. A cached script shows only that some client has used the library.
+bool showsItsLibrary(const LockRecord& lock)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    const auto isLibrary = [&registry](FamilyId id) { return id != FamilyId::None && id != registry.byName("plain"); };
+    if (!isLibrary(lock.family) || lock.type != KeyType::String)
+        return isLibrary(lock.family);
+
+    KeySample sample { lock.key, lock.token, lock.hasDeadline() ? lock.lease.count() : -1 };
+    sample.explicitMatch = true;
+    return isLibrary(registry.recognise(sample).id);
+}
+
 /// A claim can store a library's kind of token too, so the library decides only while the group does not grow.
 bool isKnownLock(const SharedLock& lock)
 {
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    const bool isOfLibrary = lock->family != FamilyId::None && lock->family != registry.byName("plain");
-    return lock->extras->isMarked || (isOfLibrary && !evidenceIn(*lock).isGroupGrowing);
+    return lock->extras->isMarked || (showsItsLibrary(*lock) && !evidenceIn(*lock).isGroupGrowing);
 }
 
 /// SETNX without a TTL also reserves a unique name for good. Such keys accumulate, and nobody waits for them.
@@ -133,7 +140,7 @@ bool hasSteadyDeadline(const LockRecord& lock, SteadyTime now)
 QStringList prerequisitesOf(const CommandTarget& target)
 {
     QStringList texts;
-    if (target.lacksPassword())
+    if (target.lacksPassword() && !target.usesPasswordCommand)
         texts += textForProgram(
             StepText::tr("The command omits the password, so add a password option such as --askpass."),
             StepText::tr("The command omits the password, so set REDISCLI_AUTH before you run it."));
@@ -148,10 +155,17 @@ QByteArray firstKeyOf(const Problem& problem)
 }
 
 /// The order of a problem's keys can change, so a diagnosis of any of them counts.
+bool wasProblemJustDiagnosed(const Problem& problem, const CommandTarget& target)
+{
+    return problem.locks.empty()
+        ? target.hasJustDiagnosed(firstKeyOf(problem))
+        : target.hasJustDiagnosed(problem.locks.front()->key, problem.locks.front()->firstSeen);
+}
+
 bool wasProblemDiagnosed(const Problem& problem, const CommandTarget& target)
 {
     return target.isLastDiagnosis() || target.hasDiagnosed(firstKeyOf(problem))
-        || problem.keys.contains(target.diagnosedKey);
+        || problem.keys.contains(target.diagnosedKey) || wasProblemJustDiagnosed(problem, target);
 }
 
 /// Empty if the command would lead back to the one that suggests it.
@@ -178,7 +192,7 @@ NextStep stepWithAction(StepAction action, const QString& text, const QString& c
 NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target)
 {
     constexpr auto conclusive = std::chrono::duration_cast<std::chrono::minutes>(2 * threshold::oldWithoutTtl);
-    if (target.diagnosedFor >= conclusive) {
+    if (target.diagnosedFor >= conclusive || wasProblemJustDiagnosed(problem, target)) {
         return { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. Check whether "
                               "the holder is still running."),
             {} };
@@ -204,7 +218,8 @@ bool wasJustProven(const Problem& problem)
 
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
 {
-    const bool wasTried = target.wantedTrace && wasProblemDiagnosed(problem, target);
+    const bool wasTried
+        = (target.wantedTrace && wasProblemDiagnosed(problem, target)) || wasProblemJustDiagnosed(problem, target);
     return !evidenceIn(*problem.locks.front()).isTraced() && !target.isTraceRefused && !wasTried;
 }
 
@@ -233,6 +248,15 @@ QList<NextStep> releaseCommandSteps(const std::vector<SharedLock>& locks, const 
         const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
         const SuggestedRelease release = suggestedRelease(
             batch, QByteArray(kind.data(), kind.size()), target, clock.now(), clock.wallNow().toMSecsSinceEpoch());
+        if (release.command.isEmpty()) {
+            const QString advice
+                = StepText::tr("A release command would reveal the lock's short value, so run diagnose to get one.");
+            const SuggestedCommand diagnose
+                = SuggestedCommand("diagnose").key(batch.front()->key).database(problem.database);
+            steps.append(stepWithAction(StepAction::Diagnose, text + u' ' + advice, diagnose.text(target)));
+            continue;
+        }
+
         QStringList warnings { repeatedStepWarning(problem.verdict), release.warning };
         if (i == 0)
             warnings += prerequisitesOf(target);
@@ -570,6 +594,17 @@ void addPauseBeforeRelease(QList<NextStep>& steps, const Problem& problem)
             {} });
 }
 
+void addPasswordAdviceToSteps(QList<NextStep>& steps, const CommandTarget& target)
+{
+    const QString advice = target.passwordCommandAdvice();
+    const auto first = std::ranges::find_if(steps, [](const NextStep& step) { return !step.command.isEmpty(); });
+    if (advice.isEmpty() || first == steps.end())
+        return;
+
+    first->text += u' ' + advice;
+    first->warning = QString(first->warning + u' ' + advice).trimmed();
+}
+
 } // namespace
 
 SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
@@ -578,12 +613,11 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
     SuggestedRelease release;
     QList<SuggestedHold> holds;
     for (const SharedLock& lock : locks) {
-        if (!isReleasable(lock))
+        if (!isReleasable(lock) || (!target.isOnScreen && !PublicToken(*lock)))
             continue;
         // A record from a recording has only the fingerprint.
         const bool isPrint = isFingerprint(lock->token);
-        SuggestedHold hold { lock->key, PublicToken(*lock).shownFingerprint().toLatin1(),
-            lock->hasDeadline() ? "any" : "never" };
+        SuggestedHold hold { lock->key, fingerprintOnScreen(*lock).toLatin1(), lock->hasDeadline() ? "any" : "never" };
         // Several libraries keep one random token for the lifetime of a lock object.
         const TokenScope scope = isPrint ? TokenScope::Shared : tokenScopeOf(lock->token, lock->type, lock->family);
         if (scope != TokenScope::Timed && hasSteadyDeadline(*lock, now)) {
@@ -656,6 +690,7 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
     }
 
     addPauseBeforeRelease(steps, problem);
+    addPasswordAdviceToSteps(steps, target);
     for (NextStep& step : steps) {
         const bool isPlainAdvice = step.action == StepAction::None && step.declaration.isEmpty();
         if (isPlainAdvice && problem.kind == ProblemKind::LeaseTooShort)

@@ -54,6 +54,7 @@ enum class ErrorCase : quint8 {
     PortInUse, ///< Connect: Lockscope itself had to listen
     WaitingRefused, ///< Taken: a request that waits for the lock would be refused
     SavedAsReadOnly, ///< ReadOnly: the setting of Error::savedConnection is the cause
+    DiskFull, ///< Storage: the disk, a quota or the file size limit leaves no room
 };
 
 /// A failure as a value: a kind for programs, a detail for people. Never holds a secret.
@@ -67,6 +68,7 @@ struct Error {
     QString elsewhere {}; ///< the address that helps: of a replica's master, the URI of the whole cluster…
     ErrorCase specialCase = ErrorCase::General;
     QString savedConnection {}; ///< its name, for ErrorCase::SavedAsReadOnly
+    int lostHandovers = 0; ///< Taken: the lock changed hands at least this often while the request waited
 
     friend bool operator==(const Error&, const Error&) = default;
 };

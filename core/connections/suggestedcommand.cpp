@@ -7,6 +7,7 @@
 #include "base/text/shellword.h"
 #include "connections/kubeaccess.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -27,6 +28,18 @@ bool isMaskedKey(const QByteArray& key) { return !key.startsWith('-') && display
 
 } // namespace
 
+void CommandTarget::setRecentDiagnoses(QList<CompleteDiagnosis> diagnoses, SteadyTime now)
+{
+    diagnoses.removeIf([now](const CompleteDiagnosis& one) { return now - one.endedAt >= diagnosisAdvicePause; });
+    recentDiagnoses = std::move(diagnoses);
+}
+
+bool CommandTarget::hasJustDiagnosed(const QByteArray& key, SteadyTime firstSeen) const
+{
+    return std::ranges::any_of(recentDiagnoses,
+        [&](const CompleteDiagnosis& one) { return firstSeen <= one.endedAt && one.key.value_or(key) == key; });
+}
+
 bool CommandTarget::lacksPassword() const
 {
     return needsPassword && savedName.isEmpty() && passwordFiles.isEmpty() && passwordCommand.isEmpty()
@@ -44,6 +57,23 @@ void CommandTarget::setPasswordCommand(const QString& command, const QList<Conne
     });
     if (!hasPassword && !command.contains(literal) && withoutSecrets(command) == command)
         passwordCommand = command;
+    usesPasswordCommand = true;
+}
+
+CommandTarget CommandTarget::forOthers() const
+{
+    CommandTarget target = *this;
+    target.passwordCommand.clear();
+    target.isOnScreen = false;
+    return target;
+}
+
+QString CommandTarget::passwordCommandAdvice() const
+{
+    if (!usesPasswordCommand || !passwordCommand.isEmpty())
+        return {};
+    return QCoreApplication::translate(
+        "lockscope::Assessment", "Suggested commands omit the password command, so add it with --password-command.");
 }
 
 CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)

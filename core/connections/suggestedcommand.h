@@ -13,6 +13,15 @@ namespace lockscope {
 
 struct ConnectionSpec;
 
+/// For this long after a complete diagnosis, nothing advises another for the same hold.
+inline constexpr Milliseconds diagnosisAdvicePause { 300'000 };
+
+/// A diagnosis of the window that ran to its end. A value.
+struct CompleteDiagnosis {
+    SteadyTime endedAt {};
+    std::optional<QByteArray> key {}; ///< empty: all locks
+};
+
 /// The deployment that a suggested command must reach, and the safeguards that it must keep. A value without secrets.
 struct CommandTarget {
     QString savedName; ///< `NAME` or `GROUP/NAME` of a saved connection; used instead of `uris`
@@ -32,6 +41,8 @@ struct CommandTarget {
     bool needsPassword = false; ///< the connection has a password that a saved connection does not supply
     bool isSavedReadOnly = false; ///< the saved connection refuses writes
     bool lacksUser = false; ///< the server needs an ACL user, and the reader of the command has another one
+    bool usesPasswordCommand = false; ///< also if `passwordCommand` is empty
+    bool isOnScreen = false; ///< the commands are only shown to the operator, and are neither stored nor sent
     QString recorder; ///< the value of `--recorder`, for the commands that use a recorder
 
     // The diagnosis whose report makes the suggestion, which must not lead back to it.
@@ -40,7 +51,12 @@ struct CommandTarget {
     bool wantedTrace = false; ///< it ran without `--no-trace`
     bool isTraceRefused = false; ///< by the server, or because of the server's load
     bool isShown = false; ///< `show` makes the suggestion, instead of a diagnosis
+    QList<CompleteDiagnosis> recentDiagnoses {}; ///< set them with setRecentDiagnoses()
 
+    /// Keeps those that ended within diagnosisAdvicePause.
+    void setRecentDiagnoses(QList<CompleteDiagnosis> diagnoses, SteadyTime now);
+    /// Whether one of those has examined this key, during the hold that was first seen at `firstSeen`.
+    [[nodiscard]] bool hasJustDiagnosed(const QByteArray& key, SteadyTime firstSeen = SteadyTime::min()) const;
     [[nodiscard]] bool hasDiagnosed(const QByteArray& key) const { return !key.isEmpty() && key == diagnosedKey; }
     /// Whether this was the longer diagnosis that advice suggests last. No further observation may follow it.
     [[nodiscard]] bool isLastDiagnosis() const
@@ -53,6 +69,11 @@ struct CommandTarget {
     [[nodiscard]] bool lacksPassword() const;
     /// Ignores a command that appears to contain a secret, or one of the passwords of `masters`.
     void setPasswordCommand(const QString& command, const QList<ConnectionSpec>& masters);
+    /// The target for alerts, saved reports and whatever else is stored or sent. It has no password command, because
+    /// any of its arguments can be a secret.
+    [[nodiscard]] CommandTarget forOthers() const;
+    /// A translated sentence that tells the operator to add the password command; empty unless commands omit one.
+    [[nodiscard]] QString passwordCommandAdvice() const;
     /// A sandbox gets no URI, because its URI would start another server.
     [[nodiscard]] static CommandTarget of(const QList<ConnectionSpec>& masters);
     /// Uses the address of a node (`host:port` or a socket path) if the target names no server.

@@ -179,6 +179,7 @@ void EngineWorker::startOperations()
         return isTakenHold(m_options.watch.marks.entryOf(databaseAt(place), key), key, token, nowMs);
     });
     connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
+        m_undone.noteRestore(key);
         if (m_watch)
             m_watch->verifyCreated(key);
     });
@@ -226,11 +227,11 @@ void EngineWorker::forgetTaken(const QByteArray& key, const LockLocation& place)
         qCWarning(logDeployment).noquote() << errorMessage(forgotten.error());
 }
 
-void EngineWorker::showPossible(bool show)
+void EngineWorker::sampleAllPossible(bool all)
 {
-    m_options.watch.possible = show;
+    m_options.watch.samplesAllPossible = all;
     if (m_watch)
-        m_watch->showPossible(show);
+        m_watch->sampleAllPossible(all);
 }
 
 void EngineWorker::mark(qint32 database, const QByteArray& key, const KeyMarks::Entry& entry)
@@ -457,6 +458,7 @@ void EngineWorker::publishTaken()
         m_announcements->inbox().apply(delta, SystemClock::instance().wallNow().toMSecsSinceEpoch());
     if (m_recorder && m_watch)
         m_recorder->take(delta);
+    m_undone.apply(delta, SystemClock::instance());
     if (m_problems && m_watch)
         m_problems->take(delta);
     if (m_allTaken) {

@@ -26,7 +26,7 @@ public:
     {
         if (event.kind == LockEventKind::Gap)
             return m_entries.gap({ event.sinceMs, event.atMs, GapReason::LinkLost });
-        const bool isEnding = holdEndOf(event).has_value();
+        const bool isEnding = keyHoldEndOf(event).has_value();
         const bool isStart = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::Found;
         const bool isFirst = !m_slots.contains({ event.database, event.key });
         const std::optional<quint32> slot
@@ -120,6 +120,8 @@ void RecentHolds::take(const LockDelta& delta, const Events& events, qint64 atMs
         if (lock->extras->waiters >= 0 || lock->extras->holders)
             batch.states.push_back(lock);
     }
+    if (m_status.hasDroppedChanges || delta.status.hasDroppedChanges)
+        m_droppedChangesMs = atMs;
     m_status = delta.status;
     m_lastMs = atMs;
     if (events->empty() && batch.states.empty() && batch.droppedSinceMs == 0)
@@ -158,7 +160,11 @@ LockHistory RecentHolds::history(
             for (const SharedLock& lock : batch.states)
                 segment.addState(*lock);
         }
-        return segment.finish(held, m_status);
+
+        // Brief holds stay missing after the watch has caught up.
+        WatchStatus status = m_status;
+        status.hasDroppedChanges = status.hasDroppedChanges || m_droppedChangesMs >= std::max(firstMs, query.sinceMs);
+        return segment.finish(held, status);
     });
 }
 

@@ -7,9 +7,11 @@
 #include "assessment/results/leadtext.h"
 #include "assessment/search/queryanswer.h"
 #include "assessment/storytext.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/shortkey.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
 #include "locks/status/omissiontext.h"
@@ -23,6 +25,7 @@
 #include "reports/diagnosis/reportentries.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
+#include "table/possiblelist.h"
 
 #include <QCoreApplication>
 
@@ -152,6 +155,22 @@ QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentS
     return lines;
 }
 
+/// A possible lock becomes a lead only after a minute, but a holder can die sooner.
+QStringList youngPossibleLockLines(const Incident& incident)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    QStringList lines;
+    for (const PossibleLock& key : incident.possibleLocks) {
+        const bool isLikely = key.deadline == noDeadline && key.crowd == 0 && !key.isOnlyByValue;
+        const auto hasKey = [&key](const GroupSummary& group) { return group.keys.contains(key.key); };
+        const bool isYoung = diagnosis.takenAt - key.unchangedSince < threshold::oldHold;
+        if (isLikely && isYoung && std::ranges::none_of(diagnosis.groups, hasKey))
+            lines += IncidentText::tr("Possible lock, too recent to judge: %1")
+                         .arg(possibleLockLine(key, diagnosis.takenAt));
+    }
+    return lines;
+}
+
 QStringList unseenLines(const ProblemReport& diagnosis, bool isFull, bool statesTotals)
 {
     // Other databases and unread scripts get a line of their own, because the summary would only count them.
@@ -223,13 +242,13 @@ QString observationLengthText(const ProblemReport& diagnosis)
 QString incidentHeadline(const Incident& incident, bool statesTotals)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    if (QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString(); !noMatch.isEmpty())
-        return noMatch;
-    const QString summary = answerText(diagnosis, incident.slowdowns.value(0));
-    if (answerOf(diagnosis) == Answer::NothingSeen)
-        return summary;
+    const QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString();
+    QStringList sentences { noMatch.isEmpty() ? answerText(diagnosis, incident.slowdowns.value(0)) : noMatch };
+    if (const QString evictions = incident.evictions.text(); !evictions.isEmpty())
+        sentences += evictions;
+    if (!noMatch.isEmpty() || answerOf(diagnosis) == Answer::NothingSeen)
+        return sentences.join(u' ');
 
-    QStringList sentences { summary };
     const bool isCountInDoubt = diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode)
         || diagnosis.coverage.has(BlindSpot::Kind::UnreadableKeys);
     if (statesTotals || isCountInDoubt)
@@ -303,6 +322,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     for (const QString& line : QStringList(incidentHeadline(incident, true)) + furtherSlowdownLines(incident, true)
             + youngLockLines(diagnosis, {}, true) + incidentClosingLines(incident, true, true))
         summary.lines.append({ {}, line });
+    if (const QString advice = incident.target.passwordCommandAdvice(); !advice.isEmpty())
+        summary.lines.append({ {}, advice });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
     if (incident.answer)
@@ -316,7 +337,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     }
     IncidentSection timeline { IncidentText::tr("Timeline") };
     for (const auto& [key, hold] : incident.timeline) {
-        const QString holder = hold.owner.isEmpty() ? QString(u'#' + hold.fingerprint) : ownerText(hold.owner);
+        const QString holder = hold.owner.isEmpty() && !hold.fingerprint.isEmpty() ? QString(u'#' + hold.fingerprint)
+                                                                                   : ownerText(hold.owner);
         timeline.lines.append({ {},
             QStringLiteral("%1%2 \u2013 %3  %4  %5  (%6)")
                 .arg(hold.isFromKnown ? QString() : QStringLiteral("\u2264 "), incidentTimeText(hold.fromMs),
@@ -331,6 +353,28 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     sections << contentionSections(diagnosis) << timeline << actions << groups;
     sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });
     return sections;
+}
+
+QByteArrayList keysOfIncident(const Incident& incident)
+{
+    QByteArrayList keys = reportedKeysOf(incident.diagnosis);
+    for (const auto& [key, hold] : incident.timeline)
+        keys += key;
+    for (const AuditEntry& action : incident.actions)
+        keys += action.key;
+    for (const RecordedIncident& past : incident.past)
+        keys += past.keys;
+    if (incident.answer) {
+        keys << reportedKeysOf(incident.answer->unrelated) << incident.answer->query.text();
+        for (const LockMatch& match : incident.answer->matches)
+            keys += match.key;
+    }
+    return keys;
+}
+
+QStringList serversOfIncident(const Incident& incident)
+{
+    return QStringList(incident.server) + incident.diagnosis.nodes;
 }
 
 QByteArray incidentToHtml(const Incident& incident)
@@ -351,7 +395,8 @@ QByteArray incidentToHtml(const Incident& incident)
         }
         body += u"</section>\n";
     }
-    return htmlReportPage(IncidentText::tr("Lockscope diagnosis"), body);
+    return htmlReportPage(
+        IncidentText::tr("Lockscope diagnosis"), body, keysOfIncident(incident), serversOfIncident(incident));
 }
 
 QByteArray incidentToMarkdown(const Incident& incident)
@@ -369,7 +414,7 @@ QByteArray incidentToMarkdown(const Incident& incident)
             text += (line.isVerbatim ? u"  - " : u"- ") + label + markdownText(line.text, line.isVerbatim) + u'\n';
         }
     }
-    return text.toUtf8();
+    return withShortKeys(text, keysOfIncident(incident), serversOfIncident(incident)).toUtf8();
 }
 
 QString sectionToText(const IncidentSection& section, int cells)
@@ -400,7 +445,11 @@ void addOmissions(Incident& incident, const WatchStatus& status)
     // The report of one key describes that key anyway.
     const bool isOfOneKey = incident.answer && incident.answer->query.kind() == LockQuery::Kind::Key;
     incident.nonLocks = isOfOneKey ? 0 : status.nonLocks;
+    if (!incident.answer)
+        incident.possibleLocks = likeliestPossibleLocks(status.possibleSample, {}, incident.diagnosis.takenAt);
 }
+
+QString incidentFirstLine(const Incident& incident) { return incidentHeadline(incident, true); }
 
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
@@ -415,7 +464,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
-    QStringList closing = youngLockLines(diagnosis, findings.sections, isFull);
+    QStringList closing = youngLockLines(diagnosis, findings.sections, isFull) + youngPossibleLockLines(incident);
     if (findings.omittedProblems > 0) {
         closing += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
             pluralCount(findings.omittedProblems));
@@ -439,12 +488,15 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
 
 QByteArray incidentFileContents(const Incident& incident, const QString& fileName)
 {
+    Incident saved = incident;
+    saved.target = incident.target.forOthers();
+
     const QString suffix = fileName.section(u'.', -1).toLower();
     if (suffix == u"html" || suffix == u"htm")
-        return incidentToHtml(incident);
+        return incidentToHtml(saved);
     if (suffix == u"md" || suffix == u"markdown")
-        return incidentToMarkdown(incident);
-    return incidentToJson(incident) + '\n';
+        return incidentToMarkdown(saved);
+    return incidentToJson(saved) + '\n';
 }
 
 } // namespace lockscope

@@ -92,7 +92,7 @@ struct LockMeter::Present {
     {
         const bool lacksTtl = lock.state == LockState::NoTtl;
         // The role is looked up last, because few locks can change the result.
-        if ((age <= oldestUnexpected && !lacksTtl) || isUnprovenLock(lock) || isLongHoldNormal(lock, now))
+        if ((age <= oldestUnexpected && !lacksTtl) || isLongHoldNormal(lock, now))
             return;
         oldestUnexpected = std::max(oldestUnexpected, age);
         unexpectedWithoutTtl += lacksTtl ? 1 : 0;
@@ -137,7 +137,7 @@ void LockMeter::count(const LockEvent& event)
     }
 }
 
-/// Permits and readers come and go without events. Expiries and losses count keys, whatever the number of holders.
+/// Permits and readers come and go without events. Expiries and losses count keys, and fields with a TTL of their own.
 void LockMeter::countImplied(const HoldChange& change)
 {
     const HeldInterval& held = change.held;

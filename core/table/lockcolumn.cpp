@@ -204,7 +204,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "Time since the lock was acquired. The ≥ sign means that the lock was already held when Lockscope started "
-            "watching. The ≤ sign marks an upper bound, and ~ marks an estimate."),
+            "watching. The ≤ sign marks an upper bound, and ~ marks an estimate, which + extends to \"or much "
+            "longer\". If the age is unknown, \"idle\" gives the time since the key was last used."),
         .isNumber = true,
         .window = { 15, 14 },
         .terminal = { 15, 0 }, // idle 100 d 04 h
@@ -244,7 +245,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
     { .column = LockColumn::Rhythm,
         .id = "rhythm",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "RHYTHM"),
-        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewal interval"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The renewal interval and the number of missed renewals. Sorting by this column lists overdue locks "
             "first."),
@@ -267,7 +268,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .id = "suspicion",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "SCORE"),
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "SUSPICION"),
-        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
+        .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Stuck score"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "A score from 0 to 100 that shows how likely the lock is to be stuck. This column sorts by score."),
         .isNumber = true,

@@ -59,7 +59,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.unreadable > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks found in the readable keys"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
-    if (health != Health::Live)
+    if (health != Health::Live || status.hasDroppedChanges)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
             coverageOf(status).summary() };
     if (status.sampledOut > 0)
@@ -75,7 +75,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.possible > 0)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
-                "lockscope::EmptyText", "Some keys may be locks. To show them, click the button next to the filter.");
+                "lockscope::EmptyText", "Some keys may be locks. They are listed below as possible locks.");
     if (otherDatabasesSpot(status))
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(

@@ -4,12 +4,15 @@
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
+#include "base/text/shortkey.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
+#include <QStringListModel>
 #include <QTimer>
 
 #include <utility>
@@ -43,6 +46,21 @@ KeyField::KeyField(Deployment* deployment, QWidget* parent)
         Q_EMIT edited();
     });
     connect(m_typing, &QTimer::timeout, this, [this] { look(0); });
+}
+
+void KeyField::completeWith(const std::function<QByteArrayList(const QByteArray& part)>& find)
+{
+    auto* names = new QStringListModel(this);
+    auto* completer = new QCompleter(names, this);
+    completer->setFilterMode(Qt::MatchContains);
+    m_edit->setCompleter(completer);
+    connect(m_edit, &QLineEdit::textEdited, this, [names, find](const QString& text) {
+        QStringList shown;
+        for (const QByteArrayList keys = find(text.toUtf8()); const QByteArray& key : keys)
+            shown += displayText(key);
+        shown.removeAll(text); // a list with nothing to add would swallow Enter
+        names->setStringList(shown);
+    });
 }
 
 void KeyField::setKey(const QByteArray& key)
@@ -131,6 +149,8 @@ void KeyField::lookForShortened()
                     tr("%Ln locks match this truncated name. Type the full key.", nullptr, int(keys.size())));
             else if (keys.size() == 1)
                 settle(keys.first(), noteOf(keys.first()));
+            else if (isShortKey(m_typed))
+                settle(std::nullopt, tr("No lock has this short form. If the lock is free, type its whole key."));
             else
                 settle(m_typed, tr("No lock matches this truncated name. The name will be used exactly as typed."));
         });

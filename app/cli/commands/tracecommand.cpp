@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/inconclusive.h"
 #include "assessment/traceproblems.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/terminalstyle.h"
@@ -25,7 +27,6 @@ namespace lockscope::cli {
 namespace {
 
 constexpr int traceRefusedStatus = 3;
-constexpr int traceFindingsStatus = 5;
 /// The scan only adds the locks that no client uses during the trace, so it must not delay the trace for long.
 constexpr Milliseconds longestScanBeforeTrace { 3000 };
 
@@ -56,6 +57,15 @@ SharedLock readLockAfterTrace(Session& session, const InspectRequest& request)
     const Result<ReleaseImpact> key = session.await(session.deployment().assess(request), patienceAfterTrace);
     const bool isHeld = key && key->seen.exists && key->seen.held && verdictAt(key->seen.confidence) == Verdict::Lock;
     return isHeld ? SharedLock(assessedRecordOf(*key)) : SharedLock();
+}
+
+/// A key that was free when the trace began, or is in a capture, may be known only by its short form.
+void takeWholeKey(TraceScope& scope, const TraceReport& report)
+{
+    for (const TracedLock& lock : report.locks) {
+        if (scope.key && isShortKeyOf(*scope.key, lock.key))
+            scope.key = lock.key;
+    }
 }
 
 /// The locks that were read apart from the trace, with its evidence: the traced key, or else those of the scan.
@@ -95,6 +105,7 @@ class TraceCommand final : public Command {
 public:
     TraceCommand();
     [[nodiscard]] Status check() override;
+    [[nodiscard]] bool findsKeysOnServer() const override { return !m_input; }
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:
@@ -141,8 +152,7 @@ TraceCommand::TraceCommand()
         text(m_names) });
     add({ "out", "FILE", Cli::tr("also save the report to this file (HTML if the name ends in .html, otherwise JSON)"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if any finding has warning or critical severity"),
-        flag(m_failsOnFindings) });
+    add(failOnFindingsOption(m_failsOnFindings));
     add(databasesOption(invocation()));
     add(reasonOption(invocation()));
 }
@@ -175,8 +185,10 @@ Result<int> TraceCommand::run(Session& session)
         return traceServer(session);
     const Result<TraceReport> report
         = analyseCapture(*m_input, m_request.scope, [&session] { return session.hearsSignal(); });
+    if (report)
+        takeWholeKey(m_request.scope, *report);
     if (report && m_showsCommands)
-        CommandFollower(session, invocation().key()).finish(*report);
+        CommandFollower(session, m_request.scope.key.value_or(QByteArray())).finish(*report);
     return report ? present(session, *report, problemsBeyondFindings(*report)) : fail(report.error());
 }
 
@@ -249,6 +261,7 @@ Result<int> TraceCommand::traceServer(Session& session)
         return isUnsafeTrace(report.error()) ? Result<int>(refuseTrace(session, report.error().detail))
                                              : fail(report.error());
 
+    takeWholeKey(m_request.scope, *report);
     const EvidenceMoment end = EvidenceMoment::of(SystemClock::instance());
     const ProblemReport further = problemsBeyondFindings(*report, locksBesideTrace(session, m_request), end);
     if (m_request.scope.key && further.problems.empty()
@@ -313,7 +326,8 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
     if (invocation().json || invocation().quiet || invocation().verbose)
         session.noteCoverage(report.coverage);
     const bool hasWarnings = report.hasWarnings() || further.hasWarnings();
-    return session.exitStatus(m_failsOnFindings && hasWarnings ? traceFindingsStatus : 0);
+    return m_failsOnFindings ? checkStatus(session, hasWarnings, whyInconclusive(report.coverage, &report))
+                             : session.exitStatus(0);
 }
 
 } // namespace

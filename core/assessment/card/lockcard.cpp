@@ -192,8 +192,6 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
     const LockRecord& lock = *hold.lock;
     const bool canTrace = !context.target.isTraceRefused && !evidenceIn(lock).isTraced();
     const bool isStuck = isProbablyStuck(lock);
-    if (isUnprovenLock(lock) && (!canTrace || context.target.hasDiagnosed(lock.key)))
-        return { adviceInsteadOfRelease(lock, hold.verdict) };
     if (!canTrace && isStuck)
         return { CardWords::tr("Check whether the holder is still running before you force-release the lock.") };
 
@@ -204,6 +202,9 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
                 ? CardWords::tr("If work is blocked, check whether the holder is running and making progress.")
                 : QString() };
     }
+
+    if (context.target.hasJustDiagnosed(lock.key, lock.firstSeen))
+        return { CardWords::tr("If work is blocked, check whether the holder is running and making progress.") };
 
     CardStep step { CardWords::tr("Diagnose the lock to see whether its holder is active and who is waiting."),
         StepAction::Diagnose };
@@ -362,8 +363,6 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted)
             setProblemVerdict(card, problem);
     } else {
-        if (isUnprovenLock(*lock))
-            card.reason = doubtText(*lock);
         card.next = stepWithoutProblem(hold, context);
     }
 

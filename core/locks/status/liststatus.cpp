@@ -61,11 +61,18 @@ ListStatus listStatusAfterScan(const WatchStatus& status)
 {
     const bool detectsChanges
         = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
+    if (detectsChanges && status.hasDroppedChanges)
+        return { ListStatus::Gap::None, ListStatusText::tr("Live · some changes not read") };
     if (detectsChanges) {
         return { ListStatus::Gap::None,
-            status.sampledOut > 0 ? ListStatusText::tr("Live · similar keys sampled") : ListStatusText::tr("Live") };
+            status.sampledOut > 0 ? ListStatusText::tr("Live · large key groups are only spot-checked")
+                                  : ListStatusText::tr("Live") };
     }
 
+    if (status.unsafeBufferBytes) {
+        return { ListStatus::Gap::Polling,
+            ListStatusText::tr("Polling to protect the server's memory: short holds may be missed") };
+    }
     if (status.pollInterval.count() <= 0)
         return { ListStatus::Gap::Polling, ListStatusText::tr("Polling: short holds may be missed") };
     return { ListStatus::Gap::Polling,

@@ -6,6 +6,7 @@
 #include "base/lookup.h"
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
+#include "locks/status/possiblelock.h"
 #include "locks/status/serveridentity.h"
 #include "locks/status/stalledjob.h"
 
@@ -92,21 +93,14 @@ struct DatabaseKeys {
     friend bool operator==(const DatabaseKeys&, const DatabaseKeys&) = default;
 };
 
-/// A key with mixed evidence, which no rule judges.
-struct PossibleLock {
-    QByteArray key;
-    qint32 database = 0;
-    SteadyTime unchangedSince {}; ///< neither its value nor its deadline is known to have changed since then
-    SteadyTime deadline = SteadyTime::max();
-    SharedLock hold {}; ///< of a string, so that its age can be stored; else null
-};
-
 /// The error replies that a server has sent to all its clients, from one INFO reply.
 struct ErrorCounts {
     qint64 uptimeSeconds = -1; ///< identifies the sample; -1: there is none
     QMap<QByteArray, qint64> byCode {}; ///< since the server started, for the codes that make lock commands fail
     qint64 scripts = -1; ///< that the server has cached or evicted; -1: unknown
     qint64 evictedKeys = -1; ///< since the server started; -1: unknown
+    qint64 evictedWhileWatched = 0; ///< keys, since the watch of this server began
+    bool canEvict = false; ///< ServerFacts::canEvict()
 };
 
 /// What is told of one server, and of several as their sum.
@@ -120,10 +114,13 @@ struct ServerStatus {
     QList<Error> troubles;
     ErrorCounts errors; ///< of one server
     ListenMode listening = ListenMode::None;
+    /// Set while the watch polls because the server has no memory for a subscriber's buffer: its limit, or 0 for none.
+    std::optional<qint64> unsafeBufferBytes;
     NotificationSetting notifications = NotificationSetting::Unknown;
     Completeness completeness;
     ScanSource scan; ///< of several servers the one that is worst off
     quint64 unreadable = 0; ///< keys whose value or lease this user may not read
+    bool hasUnreadableLock = false; ///< one of them is named, marked or declared as a lock, or was listed as one
     quint64 sampledOut = 0; ///< keys that were not read because a sample of their group held no lock
     bool gapOpen = false;
     qint64 gapSinceMs = 0; ///< wall clock
@@ -166,7 +163,7 @@ struct WatchStatus : ServerStatus {
     quint64 locks = 0;
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
     quint64 nonLocks = 0; ///< keys that match an explicit pattern, and are neither locks nor possible locks
-    QList<PossibleLock> possibleSample; ///< a few of each group
+    QList<PossibleLock> possibleSample; ///< the likeliest first; of a crowd, by default only a few
     QList<StalledJob> stalledJobs; ///< a few of each job queue, as of its latest reading
     JobQueueCount unreadQueues; ///< that a scan has found, and that await their first reading or could not be read
     JobQueueCount partlyReadQueues; ///< in which a limit kept some recent records from being read
@@ -177,6 +174,7 @@ struct WatchStatus : ServerStatus {
     quint64 eventsTotal = 0; ///< notifications, or keys named by tracking, that concerned watched keys
     quint64 eventsMerged = 0; ///< of these, how many fell on a key that was waiting to be read already
     quint64 eventsDeferred = 0; ///< of these, how many were left to the next pass: too many keys at a time
+    bool hasDroppedChanges = false; ///< the keys of some deferred events have not been read yet
     double eventsPerSecond = 0;
     double commandsPerSecond = 0; ///< that we cause the server
     double bytesPerSecond = 0; ///< both ways

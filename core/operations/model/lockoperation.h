@@ -64,6 +64,7 @@ struct AcquireRequest {
     LibraryCheck check = LibraryCheck::None;
     std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
     bool isQuiet = false; ///< see OwnLockWish::isQuiet
+    bool isAttended = false; ///< an operator watches the hold in this process; see locks/ownholds.h
 };
 /// When a hold expires on its server, as far as the round trip of its last write allows to tell.
 struct DeadlineRange {
@@ -319,7 +320,6 @@ struct LockInspection {
     QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
     OwnerFieldsByToken ownerFields {}; ///< LockFamily::ownerFields()
     bool isMarked = false; ///< the operator has marked the key as a lock
-    bool restsOnlyOnScript = false; ///< `doubt` is onlyScriptDoubt
     bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
     bool keepsIdleTime = false; ///< Lockscope's reads do not reset `idleSeconds` on this server
     QHash<QByteArray, qint64> holderLeasesMs {}; ///< by token: the TTL of LockFamily::holderLeaseKey(); 0: expired
