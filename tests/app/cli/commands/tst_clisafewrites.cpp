@@ -80,7 +80,7 @@ void CliSafeWritesTest::productionStaysProductionByItsAddress()
     }
 
     const CliResult stress = run("stress --duration 100ms --no-checks");
-    QVERIFY2(stress.status == 3 && stress.err.contains("--uri sandbox:"), stress.err.constData());
+    QVERIFY2(stress.status == 2 && stress.err.contains("--uri sandbox:"), stress.err.constData());
     ask("SET lock:a web-1:11");
     QCOMPARE(force("lock:a --any-token --dry-run").status, 0);
     QCOMPARE(force("lock:a --any-token --arm --connection orders").status, 3);
