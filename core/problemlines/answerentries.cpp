@@ -378,6 +378,9 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
         if (!row.problem || row.problem->isCurrent())
             entries.append({ answerRankOf(row), row });
     }
+    // Among the leads, a doubt about the present comes before one about an earlier event.
+    std::stable_partition(entries.begin(), entries.end(),
+        [](const AnswerEntry& entry) { return !entry.row.lead || !isAboutPastEvents(entry.row.lead->lead.cause); });
 
     if (reading.tally.state == ProblemTally::State::Unknown) {
         entries += statusEntry(AnswerRank::Unknown, { AnswerWords::tr("Unknown"), tallySentence(reading.tally) });

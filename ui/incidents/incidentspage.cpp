@@ -428,6 +428,9 @@ void IncidentsPage::showSelected()
     m_actions->setSubject(withSelectedHolds(subjectOfTimelineEntry(entry), m_actions->subject()));
     m_export->setSelected(entry, m_actions->subject());
     m_steps->showEntry(finding);
+    // A short course leaves its room to the card above it.
+    const bool isBelowCard = m_details->direction() == QBoxLayout::TopToBottom;
+    m_steps->setMaximumHeight(isBelowCard ? m_steps->wantedHeight(m_card->width()) : QWIDGETSIZE_MAX);
 
     const Notice alert = finding.alerts.value(0);
     m_silence->setVisible(!finding.alerts.isEmpty() && !Presentation::isOn() && alert.state != NoticeState::Resolved

@@ -57,4 +57,10 @@ void TimelineView::showEntry(const ProblemListEntry& entry)
     setHidden(rows.isEmpty());
 }
 
+int TimelineView::wantedHeight(int width) const
+{
+    const QWidget* content = widget();
+    return paneMargin + (content->hasHeightForWidth() ? content->heightForWidth(width) : content->sizeHint().height());
+}
+
 } // namespace lockscope

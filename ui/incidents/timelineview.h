@@ -21,6 +21,7 @@ public:
     TimelineView(const NextHolders& names, QWidget* parent);
 
     void showEntry(const ProblemListEntry& entry);
+    [[nodiscard]] int wantedHeight(int width) const; ///< in pixels, to need no scrolling
 
 private:
     const NextHolders& m_nextHolders;

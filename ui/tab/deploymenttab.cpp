@@ -440,6 +440,10 @@ void DeploymentTab::wireTimeline()
 
     auto* message = new DiagnosisMessage(*m_session, *m_timeline, this);
     findChild<BannerArea*>()->add(message->strip(), BannerArea::Kind::Private);
+    connect(m_pages, &PageList::currentChanged, message, [message](ActionId page) {
+        if (page == ActionId::ShowIncidents) // which has the result too
+            message->strip()->clear();
+    });
     connect(message, &DiagnosisMessage::resultWanted, this,
         [this] { static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectDiagnosis(); });
 }

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <tuple>
 #include <utility>
 
 namespace lockscope {
@@ -276,6 +277,13 @@ bool isNewSinceVisit(const TimelineEntry& entry, const TimelineVisit& visit)
         && (entry.atMs > visit.atMs || (lastedBeyondVisit && !visit.current.contains(entry.id)));
 }
 
+/// An incident that continues after a failover is stored again, with its original start.
+bool isEarlierPartOf(const TimelineEntry& part, const TimelineEntry& whole)
+{
+    const bool areStored = part.finding && whole.finding && part.finding->incident && whole.finding->incident;
+    return areStored && part.atMs == whole.atMs && part.finding->incident->keys == whole.finding->incident->keys;
+}
+
 /// `entries` are in their final order.
 QList<TimelineEntry> withFoldedRepetitions(const QList<TimelineEntry>& entries, const QSet<QByteArray>& unfolded)
 {
@@ -284,6 +292,8 @@ QList<TimelineEntry> withFoldedRepetitions(const QList<TimelineEntry>& entries, 
     for (const TimelineEntry& entry : entries) {
         if (const auto place = places.constFind(entry.id); place != places.cend()) {
             TimelineEntry& later = folded[*place];
+            if (isEarlierPartOf(entry, later))
+                continue;
             if ((later.count > 1 ? later.firstMs : later.atMs) - entry.endedMs <= longestRepetitionPauseMs) {
                 ++later.count;
                 later.firstMs = entry.atMs;
@@ -324,7 +334,7 @@ QList<TimelineEntry> buildTimeline(const TimelineSources& sources)
     for (TimelineEntry& entry : entries)
         entry.isNew = isNewSinceVisit(entry, sources.visit);
     const auto orderOf = [](const TimelineEntry& entry) {
-        return std::pair(entry.isCurrent(), entry.isCurrent() ? qint64(entry.rank) : entry.atMs);
+        return std::tuple(entry.isCurrent(), entry.isCurrent() ? qint64(entry.rank) : entry.atMs, entry.endedMs);
     };
     std::stable_sort(entries.begin(), entries.end(),
         [&orderOf](const TimelineEntry& one, const TimelineEntry& other) { return orderOf(one) > orderOf(other); });

@@ -186,15 +186,17 @@ NotedDiagnosis TimelineNotes::addDiagnosis(Incident incident, qint64 fromMs, qin
     NotedDiagnosis noted { .fromMs = fromMs,
         .untilMs = untilMs,
         .headline = incidentFirstLine(incident),
-        .hasCurrentProblems = report.counts().current > 0,
+        .currentProblems = report.counts().current,
         .isAllClear = answerOf(report) == Answer::Working && report.coverage.isComplete() };
 
     const CardContext context { .now = report.takenAt, .report = &report, .isForWindow = true };
-    for (const Problem& problem : report.problems) {
-        if (problem.severity == TraceSeverity::Info)
-            continue;
-        noted.problems += problemSentence(problem, context);
-        noted.keys += problem.keys.mid(0, 2);
+    for (const std::vector<Problem>* problems : { &report.problems, &report.settled }) {
+        for (const Problem& problem : *problems) {
+            if (problem.severity == TraceSeverity::Info)
+                continue;
+            noted.problems += problemSentence(problem, context);
+            noted.keys += problem.keys.mid(0, 2);
+        }
     }
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads) {
         noted.leads += leadSentence(lead, report);

@@ -45,7 +45,7 @@ struct NotedDiagnosis {
     QStringList problems {}; ///< one sentence for each, in the order of that report, like the next
     QStringList leads {};
     QByteArrayList keys {}; ///< that those name
-    bool hasCurrentProblems = false;
+    qsizetype currentProblems = 0; ///< the first of `problems`
     bool isAllClear = false;
 };
 

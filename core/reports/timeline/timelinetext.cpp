@@ -77,19 +77,18 @@ TimelineRow serverHappening(const ServerEvent& event, bool namesServers, qint64 
 QString expiryHappeningSentence(const NotedLead& noted)
 {
     const Lead& lead = noted.group.lead;
-    QString sentence = HappeningWords::tr("%1 expired instead of being released.").arg(noted.subject);
     if (lead.count > 1) {
-        sentence = HappeningWords::tr("%1 of %2 holds of %3 expired instead of being released.")
-                       .arg(QString::number(lead.count), QString::number(lead.total), noted.subject);
-    } else if (noted.wasRenewed) {
-        sentence = HappeningWords::tr("%1 expired after its holder had stopped renewing it.").arg(noted.subject);
+        return HappeningWords::tr("%1 of %2 holds of %3 expired instead of being released.")
+            .arg(QString::number(lead.count), QString::number(lead.total), noted.subject);
     }
-    if (noted.acquiredAgainMs == 0 || lead.count > 1)
-        return sentence;
+    if (noted.wasRenewed)
+        return HappeningWords::tr("%1 expired after its holder had stopped renewing it.").arg(noted.subject);
+    if (noted.acquiredAgainMs == 0)
+        return HappeningWords::tr("%1 expired instead of being released.").arg(noted.subject);
 
     const qint64 freeMs = std::max<qint64>(noted.acquiredAgainMs - noted.atMs, 1000);
-    return joinedHappenings(
-        { sentence, HappeningWords::tr("It was acquired again within %1.").arg(happeningLengthText(freeMs + 499)) });
+    return HappeningWords::tr("%1 expired, and was acquired again within %2.")
+        .arg(noted.subject, happeningLengthText(freeMs + 499));
 }
 
 TimelineRow leadHappening(const NotedLead& noted)
@@ -239,9 +238,9 @@ QString problemHappeningSentence(const TimelineEntry& entry, const QString& lock
         return alertHappeningSentence(entry, locks);
 
     // Of a problem that has ended, the stored incident also knows the force-releases.
-    const bool isStored
-        = !finding.problem || (!entry.isCurrent() && finding.incident && finding.incident->endedMs != 0);
-    const Problem problem = isStored && finding.incident ? rememberedProblemOf(*finding.incident) : *finding.problem;
+    const bool knowsEnding = finding.incident && finding.incident->endedMs != 0 && !entry.isCurrent()
+        && finding.incident->ending != HoldEnd::Unknown;
+    const Problem problem = finding.problem && !knowsEnding ? *finding.problem : rememberedProblemOf(*finding.incident);
     const QString past = entry.isCurrent() ? QString() : endedProblemHappening(problem, locks);
     return past.isEmpty() ? problemSentence(problem, context)
                           : joinedHappenings({ past, problemEndHappening(problem) });

@@ -216,18 +216,19 @@ private Q_SLOTS:
 void TimelineTest::eachEventOfAShiftIsListedOnceAndSurvivesARestart()
 {
     replay::Site site(shiftWorkers(true));
-    const ExpectedHappening deadHost { u"(Not renewed|Abandoned): .*tenant:.*so far"_s, 380, 460 };
+    const ExpectedHappening deadHost { u"Abandoned: .* 5 locks like tenant:.*so far"_s, 383, 390 };
     const ExpectedHappening failover { uR"(Failover: node1 replaced node0 as the master\..*\[4 s\])"_s, 700, 700 };
     const ExpectedHappening slowdown { uR"(Slowdown: Holds of lock:order:\* took 9.. ms instead of .*\[1 m)"_s, 499,
         503 };
-    const ExpectedHappening killed { u"Abandoned: The holder of settlement-lock .* The hold expired"_s, 95, 126 };
+    const ExpectedHappening leader { u"Abandoned: The holder of mutex:scheduler-leader stopped renewing"_s, 300, 301 };
+    const ExpectedHappening killed { u"Abandoned: The holder of settlement-lock .* The hold expired"_s, 95, 100 };
     {
         TimelineWindow window(site, troubleTheServer);
         window.watch.watchFor(15min);
         const QString mismatch = happeningMismatch(window.lines(),
             { deadHost, failover, { uR"(No reply: node0 sent no reply for 6 s\. \[6 s\])"_s, 640, 640 }, slowdown,
-                { u"Expired: mutex:scheduler-leader expired after its holder had stopped renewing it"_s, 307, 309 },
-                { u"Expired: billing:invoice-run:lock expired .* acquired again within 1 s"_s, 208, 208 }, killed });
+                leader, { u"Expired: billing:invoice-run:lock expired, and was acquired again within 1 s"_s, 208, 208 },
+                killed });
         QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
         QVERIFY(std::ranges::all_of(window.entries(), &TimelineEntry::isNew));
     }
@@ -238,8 +239,8 @@ void TimelineTest::eachEventOfAShiftIsListedOnceAndSurvivesARestart()
     next.watch.watchFor(2s);
     QStringList lines = next.lines();
     lines.removeIf([](const QString& line) { return line.contains(u"tenant:") || line.contains(u" Expired: "); });
-    const QString mismatch = happeningMismatch(
-        lines, { { u"Not watched: The locks were not watched for 2 m"_s, 899, 901 }, failover, slowdown, killed });
+    const QString mismatch = happeningMismatch(lines,
+        { { u"Not watched: The locks were not watched for 2 m"_s, 899, 901 }, failover, slowdown, leader, killed });
     QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
 }
 
@@ -282,15 +283,19 @@ void TimelineTest::repetitionsAreOneEntry()
     timeline.addIncident("lock:order:3", 600'000);
     timeline.addIncident("lock:export", 400'000);
     timeline.addIncident("lock:order:4", 300'000);
+    timeline.addIncident("lock:order:4", 300'000); // as it is stored again after a failover
+    timeline.past.incidents.last().endedMs += 5000;
 
     const QList<TimelineEntry> entries = timeline.entries();
     QCOMPARE(entries.size(), 3);
     QCOMPARE(entries.at(0).count, 3);
     QCOMPARE(entries.at(0).atMs, timeline.nowMs - 300'000);
+    QCOMPARE(entries.at(0).endedMs, timeline.nowMs - 265'000);
     QCOMPARE(entries.at(0).firstMs, timeline.nowMs - 900'000);
     QCOMPARE(timelineRow(entries.at(0), timeline.context(), timeline.nowMs).event, u"Abandoned ×3"_s);
     QCOMPARE(entries.at(2).count, 1); // hours earlier
 
+    timeline.past.incidents.removeLast();
     timeline.unfolded += entries.at(0).id;
     QCOMPARE(timeline.entries().size(), 5);
 }
@@ -410,7 +415,7 @@ void TimelineTest::aDiagnosisHasTheFindingsOfTheCli()
 
     const NotedDiagnosis noted = TimelineNotes().addDiagnosis(incident, shiftStartMs, incident.diagnosis.takenAtMs);
     QCOMPARE(noted.headline, printed.section(u'\n', 0, 0));
-    QVERIFY2(noted.hasCurrentProblems && noted.problems.value(0).startsWith(u"lock:export "), qPrintable(printed));
+    QVERIFY2(noted.currentProblems == 1 && noted.problems.value(0).startsWith(u"lock:export "), qPrintable(printed));
     QCOMPARE(noted.problems.size(), incident.diagnosis.counts().current + incident.diagnosis.counts().past());
     QCOMPARE(noted.leads.size(), countResults(incident.diagnosis).unverified);
     QVERIFY2((noted.problems + noted.leads).join(u'\n').contains(u"lock:mail"), qPrintable(printed));

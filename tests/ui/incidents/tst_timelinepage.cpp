@@ -49,6 +49,7 @@ QString timelineText(const QTreeWidget* list)
 class TimelinePageTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase() { applyTheme(ThemeMode::Light); }
     void whatHappenedSinceTheLastVisitIsMarked();
     void aRestartAndAnActionSurviveTheWindow();
     void aDiagnosisEndsWithItsResult();
