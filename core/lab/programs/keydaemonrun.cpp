@@ -29,21 +29,17 @@ bool isSignaledBeforeRenewal(const ProgramTrace& trace, const ProgramKey& key)
 Task<> KeyDaemonRun::observe()
 {
     const bool isCutShort = !m_hold.isReleased() && !m_hold.hasExited && m_hold.ttl();
-    if (!isCutShort || !m_isOwn)
+    if (!isCutShort || !m_isOwn || m_context.daemonRuns.contains(m_key))
         co_return;
 
-    if (!m_context.daemonRuns.contains(m_key)) {
-        const MissableSchedule schedule = [this] { return record(*m_hold.ttl() / (m_hasWatchedWholeTtl ? 2 : 1)); };
-        co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
+    const MissableSchedule schedule = [this] { return record(*m_hold.ttl() / (m_hasWatchedWholeTtl ? 2 : 1)); };
+    co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 
-        // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
-        const ProgramTrace run = longestRun();
-        m_hasWatchedWholeTtl = isSignaledBeforeRenewal(run, m_key)
-            && *run.signaledAt >= ProgramHold::of(run, m_key).acquisition.sentAt() + *m_hold.ttl();
-        if (m_hasWatchedWholeTtl)
-            co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
-    }
-    m_longerHold = ProgramHold::of(longestRun(), m_key);
+    // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
+    m_hasWatchedWholeTtl = isSignaledBeforeRenewal(longestRun(), m_key)
+        && *longestRun().signaledAt >= longestHold().acquisition.sentAt() + *m_hold.ttl();
+    if (m_hasWatchedWholeTtl)
+        co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 }
 
 Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
@@ -90,25 +86,20 @@ void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
     }
 }
 
-bool KeyDaemonRun::isReleaseUnseen() const
+void KeyDaemonRun::describe(ProgramLock& lock) const
 {
-    return !hold().isReleased() && (longestRun().signaledAt || !hold().hasExited);
-}
+    const ProgramTrace run = longestRun();
+    const ProgramHold hold = longestHold();
+    const SteadyTime acquiredAt = hold.acquisition.sentAt();
+    if (hold.isReleased())
+        lock.held = std::chrono::ceil<Milliseconds>(hold.releasedAt() - acquiredAt);
+    lock.isReleaseUnseen = !hold.isReleased() && (run.signaledAt || !hold.hasExited);
+    lock.isRenewalUnseen = isSignaledBeforeRenewal(run, m_key) && !hasRenewal(m_context.second, m_key);
 
-bool KeyDaemonRun::isRenewalUnseen() const
-{
-    return isSignaledBeforeRenewal(longestRun(), m_key) && !hasRenewal(m_context.second, m_key);
-}
-
-std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
-{
-    if (!isRenewalUnseen() || m_hasWatchedWholeTtl)
-        return std::nullopt;
-
-    const SteadyTime acquiredAt = hold().acquisition.sentAt();
-    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *longestRun().connectedAt;
-    return std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
-        + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
+    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *run.connectedAt;
+    if (lock.isRenewalUnseen && !m_hasWatchedWholeTtl)
+        lock.neededDuration = std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
+            + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
 }
 
 } // namespace lockscope

@@ -16,14 +16,8 @@ public:
 
     /// Call it once. It starts no run if the hold was complete, or if the context already has a run for the key.
     Task<> observe();
-    /// The hold of that run, or else the given one.
-    [[nodiscard]] const ProgramHold& hold() const { return m_longerHold ? *m_longerHold : m_hold; }
-    /// Whether the program had to be ended, and had not released the lock by then.
-    [[nodiscard]] bool isReleaseUnseen() const;
-    /// Whether the program had to be ended, and had neither renewed nor released the lock by then.
-    [[nodiscard]] bool isRenewalUnseen() const;
-    /// See ProgramLock::neededDuration.
-    [[nodiscard]] std::optional<std::chrono::seconds> neededDuration() const;
+    /// Sets what the runs have shown of the lock's renewal and release.
+    void describe(ProgramLock& lock) const;
 
 private:
     /// The run gets its signal at the latest if it has not renewed the lock for `renewalTime`. Returns what
@@ -31,7 +25,6 @@ private:
     Task<QString> record(Milliseconds renewalTime);
     void awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const;
 
-    std::optional<ProgramHold> m_longerHold;
     bool m_hasWatchedWholeTtl = false; ///< and has seen no renewal
 };
 

@@ -7,22 +7,10 @@
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 #include "lab/programs/programadvice.h"
-#include "lab/programs/programrejection.h"
 
 #include <algorithm>
 
 namespace lockscope {
-
-namespace {
-
-/// Whether the run reads the lock's value, but never the TTL that it would need to notice a crash in another way.
-bool readsOnlyValue(const ProgramTrace& run, const ProgramKey& key)
-{
-    const auto names = mapTo<QSet<QByteArray>>(run.stepsOn(key), &ProgramStep::name);
-    return (names.contains("GET") || names.contains("MGET")) && !names.contains("TTL") && !names.contains("PTTL");
-}
-
-} // namespace
 
 ProgramPlan KeyExamination::planRuns(
     const ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramWork& work)
@@ -61,8 +49,7 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
         co_return;
 
     co_await m_daemonRun.observe();
-    noteRejections();
-    ScheduleVerdict(*this, m_exclusion, m_daemonRun.hold()).judgeFirstAttempt();
+    ScheduleVerdict(*this, m_exclusion).judgeFirstAttempt();
     checkLease();
     const MissableSchedule crash = [this] { return crashBeforeTtl(); };
     if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
@@ -96,7 +83,7 @@ Task<> KeyExamination::runSchedule(SchedulePositions positions, bool isConfirmat
     if (!isConfirmation)
         positions = co_await schedule.findPositions();
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
-    m_failedPositions = ScheduleVerdict(*this, m_exclusion, m_daemonRun.hold()).judge(outcomes);
+    m_failedPositions = ScheduleVerdict(*this, m_exclusion).judge(outcomes);
     noteUnseenWrites();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
@@ -120,9 +107,9 @@ void KeyExamination::noteWaiter(const ProgramTrace& run, const ProgramStep& atte
 
 void KeyExamination::noteUnseenWrites()
 {
-    if (m_daemonRun.isRenewalUnseen())
+    if (lock().isRenewalUnseen)
         m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
-    if (!m_daemonRun.hold().isReleased())
+    if (!longestHold().isReleased())
         m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
     else if (m_work.isUnprotected())
         m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work is printed after the release"),
@@ -144,11 +131,8 @@ bool KeyExamination::isData() const
             || (!m_exclusion.isLock() && !m_exclusion.stopsWork() && m_hold.isReadAsData()));
 }
 
-std::optional<ProgramLock> KeyExamination::lock() const
+ProgramLock KeyExamination::lock() const
 {
-    if (!m_exclusion.isLock())
-        return std::nullopt;
-
     ProgramLock found { m_key.name, m_key.database, {}, m_hold.ttl() };
     if (m_exclusion.refusal()->hasWaited)
         found.reason = StressText::tr("A run that is refused this key waits for it.");
@@ -163,30 +147,9 @@ std::optional<ProgramLock> KeyExamination::lock() const
     else
         found.reason = StressText::tr("Each run creates this key before its work, and releases it.");
 
-    const ProgramHold& hold = m_daemonRun.hold();
-    if (hold.isReleased())
-        found.held = std::chrono::ceil<Milliseconds>(hold.releasedAt() - hold.acquisition.sentAt());
-    found.isReleaseUnseen = m_daemonRun.isReleaseUnseen();
-    found.isRenewalUnseen = m_daemonRun.isRenewalUnseen();
-    found.neededDuration = m_daemonRun.neededDuration();
+    m_daemonRun.describe(found);
     found.waiterDuration = m_waiterDuration;
     return found;
-}
-
-void KeyExamination::noteRejections()
-{
-    const QString& server = m_context.sandbox.version();
-    if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(m_exclusion.rival(), m_key))
-        m_checks.block(ProgramCheck::RefusedAttempt, rejection->text(m_exclusion.rival(), server, m_context.secrets));
-
-    const ProgramTrace longest = longestRun();
-    for (const QList<ProgramRejection> all = ProgramRejection::allOf(longest);
-         const ProgramRejection& rejection : all) {
-        const bool isRenewal = !rejection.step.mayRenew.isEmpty() && rejection.step.mayDelete.isEmpty();
-        if (rejection.key == m_key && !rejection.isAttempt)
-            m_checks.block(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
-                rejection.text(longest, server, m_context.secrets));
-    }
 }
 
 // What became of the lock between the commands on it, in every hold.
@@ -230,84 +193,67 @@ void KeyExamination::checkLease()
         m_checks.pass(ProgramCheck::Ttl);
 }
 
+// The successor finds any time in the value in the past, and a waiter gets the time to outlast a whole TTL.
 Task<QString> KeyExamination::crashBeforeTtl()
 {
-    constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
     ProgramRun crashed(m_context, m_plan);
     const ProgramRun::StepTest acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
     const bool isHeld = co_await crashed.finish(acquires);
     if (!isHeld)
         co_return missedRunText(crashed.trace(), m_context.secrets);
 
+    const SnapshotKey left = *crashed.step().stateAfter(m_key);
+    const ProgramSandbox::ValueChange age = [](const QByteArray& value) { return withMovedTimes(value, longAgo); };
+    const bool isAged = left.type == "string" && age(left.parts.value(0)) != left.parts.value(0);
     ProgramRun successor(m_context, m_plan);
-    co_await successor.start(ProgramRun::Leftovers::Kept);
-    co_await successor.finish();
+    co_await successor.start();
+    co_await m_context.sandbox.restore(left);
+    if (isAged)
+        co_await m_context.sandbox.changeValues(m_key, age);
 
-    const ProgramSteps steps = successor.trace().stepsOn(m_key);
-    const KeySnapshot left = co_await m_context.sandbox.read(m_key);
-    QString miss;
-    if (steps.isEmpty() && !isLockedOut(successor.trace(), m_context.first, m_key))
-        miss = missedRunText(successor.trace(), m_context.secrets);
-    else if (steps.isEmpty())
-        m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
-    else if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after))
-        m_checks.pass(check);
-    else
-        miss = co_await provokeTakeover(crashed.step(), steps.first(), !successor.trace().hasFinished());
-    co_return miss;
+    const ProgramRun::StepTest meetsLock = [this](const ProgramStep& step) { return step.names(m_key); };
+    const bool isReached = co_await successor.runUpTo(meetsLock);
+    if (!isReached)
+        co_return missedRunText(successor.trace(), m_context.secrets);
+    if (m_hold.ttl() && (!m_plan.isSynchronous || m_exclusion.refusal()->hasWaited))
+        successor.continueUntil(steadyNow() + std::min(timeToProveSkipping(*m_hold.ttl()), m_context.budget.takeover));
+    const ProgramRun::StepTest changesLock = [this](const ProgramStep& step) { return step.changes(m_key); };
+    co_await successor.finish(changesLock);
+    judgeCrash(crashed.step(), successor.trace(), isAged);
+    co_return QString();
 }
 
 // Many tokens contain a time only to be unique, and most waiters only repeat their attempt.
-Task<QString> KeyExamination::provokeTakeover(ProgramStep acquisition, ProgramStep refusal, bool isPatient)
+void KeyExamination::judgeCrash(const ProgramStep& acquisition, const ProgramTrace& successor, bool isAged)
 {
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
-    const SnapshotKey& left = *acquisition.stateAfter(m_key);
-    const ProgramSandbox::ValueChange age = [](const QByteArray& value) { return withMovedTimes(value, longAgo); };
-    const bool canBeAged = left.type == "string" && age(left.parts.value(0)) != left.parts.value(0);
+    const ProgramSteps steps = successor.stepsOn(m_key);
+    const bool isChanged = steps.last().changes(m_key);
+    const bool isRepaired = !isAged || steps.last().harmToHolder(m_key) == LockHarm::TtlChanged;
+    if (isChanged && isRepaired && steps.last().sentAt() < steps.first().sentAt() + m_plan.needed)
+        return m_checks.pass(check);
 
-    // A lock that gets its first TTL at the release has no lease that a waiter could outlast.
-    bool mayTakeOver = (isPatient && !m_hold.ttl()) || (mayHoldTime(left) && !canBeAged);
-    bool hasHadTime = true;
-    if (!mayTakeOver && (isPatient || canBeAged)) {
-        const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
-        ProgramRun successor(m_context, m_plan);
-        co_await m_context.sandbox.changeValues(m_key, age);
-        co_await successor.start(ProgramRun::Leftovers::Kept);
-        const ProgramRun::StepTest meetsLock = [this](const ProgramStep& step) { return step.names(m_key); };
-        const bool isReached = co_await successor.runUpTo(meetsLock);
-        if (!isReached)
-            co_return missedRunText(successor.trace(), m_context.secrets);
-
-        const SteadyTime triedAt = steadyNow();
-        if (isPatient)
-            successor.continueUntil(triedAt + std::min(timeToProveSkipping(ttl), m_context.budget.takeover));
-        const ProgramRun::StepTest changesLock = [this](const ProgramStep& step) { return step.changes(m_key); };
-        mayTakeOver = co_await successor.finish(changesLock);
-
-        // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
-        const ProgramTrace& trace = successor.trace();
-        mayTakeOver = mayTakeOver || (!trace.hasFinished() && !(canBeAged && readsOnlyValue(trace, m_key)));
-        hasHadTime = trace.hasFinished() || trace.endedAt > triedAt + ttl;
-    }
-
-    if (mayTakeOver) {
-        m_checks.remark(check, StressText::tr("A crash during the acquisition leaves the lock without a TTL"),
+    // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
+    const auto names = mapTo<QSet<QByteArray>>(steps, &ProgramStep::name);
+    const bool readsOnlyValue = names.intersects({ "GET", "MGET" }) && !names.intersects({ "TTL", "PTTL" });
+    const bool isWaiting = !successor.hasFinished();
+    const bool hasUnmovedTime = mayHoldTime(*acquisition.stateAfter(m_key)) && !isAged;
+    if (isChanged || hasUnmovedTime || (isWaiting && !(m_hold.ttl() && isAged && readsOnlyValue)))
+        return m_checks.remark(check, StressText::tr("A crash during the acquisition leaves the lock without a TTL"),
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
             explainMistake(Mistake::TtlSetSeparately, QString()).fix);
-    } else if (!hasHadTime) {
-        m_checks.block(check,
+    if (isWaiting && successor.endedAt <= steps.first().sentAt() + *m_hold.ttl())
+        return m_checks.block(check,
             StressText::tr("A crash left %1 without a TTL, and the next run was still waiting for it when the lab "
                            "ended that run. Set the key and its TTL in one command. If the program replaces such a "
                            "lock later, test it with a shorter TTL.")
                 .arg(m_checks.keyText()));
-    } else {
-        m_checks.noteAcquisition(programA, acquisition);
-        m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
-        m_checks.noteRefusal(programB, refusal);
-        m_checks.convict(check, Mistake::TtlSetSeparately);
-    }
-    co_return QString();
+
+    m_checks.noteAcquisition(programA, acquisition);
+    m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
+    m_checks.noteRefusal(programB, steps.first());
+    m_checks.convict(check, Mistake::TtlSetSeparately);
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one. Each later hold that
@@ -331,7 +277,7 @@ Task<> KeyExamination::checkOutages()
 
         bool areOthersFree = true;
         if (m_context.otherServers.areSeen())
-            areOthersFree = co_await m_exclusion.areOtherServersFree();
+            areOthersFree = co_await m_exclusion.stillWorks();
         if (!areOthersFree) {
             m_context.otherServers.setMayHaveQuorum(m_key.name, true);
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
@@ -420,7 +366,7 @@ bool KeyExamination::judgeOutage(
 
     // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});
-    if (m_daemonRun.hold().isReleased() || !m_exclusion.refusal()->harm)
+    if (longestHold().isReleased() || !m_exclusion.refusal()->harm)
         m_checks.convict(check, Mistake::ErrorTakenForLock);
     else
         m_checks.remark(check, StressText::tr("The program continues after an error"), text.cause, text.fix);

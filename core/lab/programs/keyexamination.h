@@ -25,8 +25,8 @@ public:
     [[nodiscard]] const KeyExclusion& exclusion() const { return m_exclusion; }
     /// Whether a refused run omitted a line of the holders, or one of their writes to another key.
     [[nodiscard]] bool showsProtectedWork() const;
-    /// Empty unless the key is a lock.
-    [[nodiscard]] std::optional<ProgramLock> lock() const;
+    /// Call it only if the key is a lock.
+    [[nodiscard]] ProgramLock lock() const;
     /// How to decide exclusion, if an owner that all runs share may have prevented that; otherwise empty.
     [[nodiscard]] const QString& ownerAdvice() const { return m_ownerAdvice; }
     /// Whether the key is known not to be a lock.
@@ -37,14 +37,12 @@ private:
     Task<> runSchedule(SchedulePositions positions, bool isConfirmation);
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
-    void noteRejections();
     void noteUnseenWrites();
     void checkLease();
 
     // The schedules return what repeatMissedRuns() expects.
     Task<QString> crashBeforeTtl();
-    /// Moves any time in the lock that the crash has left into the past. With `isPatient`, the run may wait for a TTL.
-    Task<QString> provokeTakeover(ProgramStep acquisition, ProgramStep refusal, bool isPatient);
+    void judgeCrash(const ProgramStep& acquisition, const ProgramTrace& successor, bool isAged);
     Task<> checkOutages();
     /// `hasWorked` is set if the program worked without its lock.
     Task<QString> checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked);

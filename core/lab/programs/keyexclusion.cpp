@@ -86,14 +86,26 @@ Task<> KeyExclusion::checkExclusion()
     const bool isAbsent = sighting.kind == WorkSighting::Kind::Absent;
     m_stopsWork = isAbsent && !m_refusal->hasTakenOver;
     if (m_stopsWork) {
-        co_await confirmStoppedWork();
+        // If the work has merely run out, any key would seem to stop it, and a cache would then be judged as a lock.
+        if (!m_isLock)
+            m_isLock = co_await stillWorks();
+        m_stopsWork = m_isLock;
+        if (m_stopsWork)
+            m_checks.pass(ProgramCheck::Exclusion);
+        else
+            m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
     } else if (!isAtomic) {
         m_checks.skip(ProgramCheck::Exclusion,
             StressText::tr("The program reads this key and then sets it, but the key may be a cache."));
     } else if (!isAbsent && mayIgnoreRefusal()) {
         co_await checkIgnoredRefusal();
     } else if (sighting.lacksExcuse() && !m_hold.isReleased() && !m_refusal->hasSkippedWork()) {
-        judgeUnreleasedKey(sighting);
+        // Without a release, a lock whose refusal is ignored sends the same commands as a cache.
+        const QString reason = StressText::tr(
+            "A run that is refused %1 still prints \"%2\". The program was not seen to release this key, so "
+            "the lab cannot tell it from a cache. If it is a lock, check the result of the acquisition.");
+        m_checks.skip(ProgramCheck::Exclusion, reason.arg(m_checks.keyText(), m_context.secrets.shown(sighting.line)),
+            m_isLock || hasLockName(m_key));
     } else {
         judgeExclusionByWrites();
     }
@@ -116,39 +128,18 @@ bool KeyExclusion::mayShareOwner() const
         && std::ranges::any_of(m_rival.steps, readsValue);
 }
 
-// If the work has merely run out, any key would seem to stop it, and a cache would then be judged as a lock.
-Task<> KeyExclusion::confirmStoppedWork()
-{
-    if (!m_isLock) {
-        m_stopsWork = co_await stillWorks();
-        m_isLock = m_stopsWork;
-    }
-    if (m_stopsWork)
-        m_checks.pass(ProgramCheck::Exclusion);
-    else
-        m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
-}
-
 Task<bool> KeyExclusion::stillWorks()
 {
     for (int tries = 0; tries < triesOfMissedRun; ++tries) {
         ProgramRun control(m_context, m_plan);
         co_await control.finish();
-        m_hasRunOutOfWork = !m_work.appearsIn(control.trace());
+        const auto isOmitted = [&control](const ProgramStep& write) { return !control.trace().find(write.shape); };
+        m_hasRunOutOfWork
+            = m_stopsWork ? !m_work.appearsIn(control.trace()) : std::ranges::any_of(m_refusal->work, isOmitted);
         if (control.trace().find(m_hold.attemptShape()) || !m_hasRunOutOfWork)
             break;
     }
     co_return !m_hasRunOutOfWork;
-}
-
-Task<bool> KeyExclusion::areOtherServersFree()
-{
-    ProgramRun control(m_context, m_plan);
-    co_await control.finish();
-
-    const auto isRepeated
-        = [&control](const ProgramStep& write) { return control.trace().find(write.shape) != nullptr; };
-    co_return m_stopsWork ? m_work.appearsIn(control.trace()) : std::ranges::all_of(m_refusal->work, isRepeated);
 }
 
 Task<bool> KeyExclusion::isDecidedByPrivateServer()
@@ -165,7 +156,7 @@ Task<bool> KeyExclusion::isDecidedByPrivateServer()
     if (!m_stopsWork && !m_refusal->hasSkippedWork())
         co_return !m_refusal->repeatsWrites;
 
-    const bool areFree = co_await areOtherServersFree();
+    const bool areFree = co_await stillWorks();
     if (!areFree)
         co_return false;
 
@@ -193,7 +184,7 @@ bool KeyExclusion::mayIgnoreRefusal() const
         return true;
 
     // A cache may get its TTL after the work, too.
-    if (m_hold.isReleasedByNewExpiry && !hasLockName(m_key))
+    if (m_hold.release == ProgramHold::Release::NewExpiry && !hasLockName(m_key))
         return false;
 
     const QList<ProgramHold> others = releasedHoldsBeside(m_context.first, m_key);
@@ -228,19 +219,6 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     }
 }
 
-// Without a release, a lock whose refusal is ignored sends the same commands as a cache.
-void KeyExclusion::judgeUnreleasedKey(const WorkSighting& sighting)
-{
-    const QString reason = StressText::tr(
-        "A run that is refused %1 still prints \"%2\". The program was not seen to release this key, so "
-        "the lab cannot tell it from a cache. If it is a lock, check the result of the acquisition.")
-                               .arg(m_checks.keyText(), m_context.secrets.shown(sighting.line));
-    if (m_isLock || hasLockName(m_key))
-        m_checks.block(ProgramCheck::Exclusion, reason);
-    else
-        m_checks.skip(ProgramCheck::Exclusion, reason);
-}
-
 void KeyExclusion::convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting)
 {
     m_checks.noteAcquisition(programA, m_hold.acquisition);
@@ -253,23 +231,24 @@ void KeyExclusion::convictOfWork(const ProgramStep& attempt, const WorkSighting&
 
 void KeyExclusion::noteUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
 {
-    if (sighting.lacksExcuse()) {
-        m_needsWork = true;
-        return m_checks.block(check,
+    const bool isUnclear = sighting.kind == WorkSighting::Kind::Unclear;
+    const QString line = m_context.secrets.shown(sighting.line);
+    m_needsWork = m_needsWork || sighting.lacksExcuse() || (isUnclear && check == ProgramCheck::Exclusion);
+    if (sighting.lacksExcuse())
+        m_checks.block(check,
             StressText::tr(
                 "A run without the lock %1 prints \"%2\", so %3 is undecided. If that line shows the work, the "
                 "program works without its lock. Otherwise, match a line that only the work prints.")
-                .arg(m_checks.keyText(), m_context.secrets.shown(sighting.line), ProgramChecks::nameOf(check)));
-    }
-    if (sighting.kind != WorkSighting::Kind::Unclear)
-        return m_checks.skip(check,
+                .arg(m_checks.keyText(), line, ProgramChecks::nameOf(check)));
+    else if (isUnclear)
+        m_checks.skip(check,
+            StressText::tr(
+                "A run without the lock prints \"%1\", but its output differs from a holder's, so it may not "
+                "have done the work.")
+                .arg(line));
+    else
+        m_checks.skip(check,
             StressText::tr("The printed work may depend on another lock, or the run may count as the same holder."));
-
-    m_needsWork = m_needsWork || check == ProgramCheck::Exclusion;
-    m_checks.skip(check,
-        StressText::tr("A run without the lock prints \"%1\", but its output differs from a holder's, so it may not "
-                       "have done the work.")
-            .arg(m_context.secrets.shown(sighting.line)));
 }
 
 void KeyExclusion::noteRepeatedWork()
@@ -301,11 +280,8 @@ void KeyExclusion::judgeExclusionByWrites()
         m_checks.skip(check, StressText::tr("The protected work leaves no recognizable trace in Redis."));
     else if (!m_hold.isReleased() && !m_hold.hasExited)
         m_checks.skip(check,
-            textForProgram(
-                StressText::tr(
-                    "The run was ended before it released this key. If the key is a lock, raise --duration."),
-                StressText::tr(
-                    "The run was ended before it released this key. If the key is a lock, raise “Run for”.")));
+            StressText::tr("The run was ended before it released this key. If the key is a lock, raise %1.")
+                .arg(textForProgram(QStringLiteral("--duration"), StressText::tr("“Run for”"))));
     else
         m_checks.skip(check,
             StressText::tr("A refusal changes nothing that the program does in Redis, so this key may be a cache."));

@@ -16,13 +16,10 @@ public:
 
     /// Call it once, and first.
     Task<> checkExclusion();
-    /// Whether another undisturbed run prints the work.
+    /// Whether another undisturbed run does what a refused run omitted. Work that has run out would stop a run too, and
+    /// so would the locks that earlier runs have left on other servers.
     Task<bool> stillWorks();
     [[nodiscard]] static QString exhaustedWorkText();
-    /// Whether an undisturbed run does what a refused run omitted. The locks that earlier runs have left on other
-    /// servers would stop a run too, so this precedes each schedule whose pass rests on missing work. Call it only if
-    /// isLock().
-    Task<bool> areOtherServersFree();
     /// False if a refused run may have acquired the lock on other servers. Call it only if isLock().
     Task<bool> isDecidedByPrivateServer();
 
@@ -55,10 +52,8 @@ private:
     Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
-    Task<> confirmStoppedWork();
     [[nodiscard]] bool mayIgnoreRefusal() const;
     Task<> checkIgnoredRefusal();
-    void judgeUnreleasedKey(const WorkSighting& sighting);
     void judgeExclusionByWrites();
 
     OtherHolder m_otherHolder;

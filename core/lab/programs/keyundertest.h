@@ -24,6 +24,10 @@ public:
 
     /// The undisturbed run that showed most of the hold.
     [[nodiscard]] ProgramTrace longestRun() const { return m_context.daemonRuns.value(m_key, m_context.second); }
+    [[nodiscard]] ProgramHold longestHold() const
+    {
+        return m_context.daemonRuns.contains(m_key) ? ProgramHold::of(longestRun(), m_key) : m_hold;
+    }
 };
 
 } // namespace lockscope

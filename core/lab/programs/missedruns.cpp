@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/missedruns.h"
 
-#include "base/lookup.h"
 #include "base/projection.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
@@ -10,14 +9,10 @@
 
 namespace lockscope {
 
-namespace {
-
 QSet<QByteArray> groupsOfProgramKeys(const QList<ProgramKey>& keys)
 {
     return mapTo<QSet<QByteArray>>(keys, [](const ProgramKey& key) { return groupPatternOf(key.name); });
 }
-
-} // namespace
 
 QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets)
 {
@@ -49,16 +44,6 @@ Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSch
                 .arg(ProgramChecks::nameOf(check), key.m_checks.keyText(), QString::number(triesOfMissedRun), cause));
     else if (!cause.isEmpty())
         key.m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
-}
-
-bool isLockedOut(const ProgramTrace& run, const ProgramTrace& undisturbed, const ProgramKey& key)
-{
-    const QHash<ProgramKey, SteadyTime> releases = undisturbed.firstReleases();
-    return std::ranges::any_of(undisturbed.acquiredKeys().mid(0, mostComparedKeys), [&](const ProgramKey& other) {
-        const ProgramStep* const first = findWhere(run.steps, [&](const auto& step) { return step.names(other); });
-        const bool isRefused = first && first->stateBefore(other) && !first->changes(other);
-        return other != key && isRefused && releases.contains(other) && !belongsToBroker(other);
-    });
 }
 
 QList<ProgramKey> missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, QList<ProgramKey> keys)

@@ -24,9 +24,7 @@ using MissableSchedule = std::function<Task<QString>()>;
 /// there is one try, and the check is only skipped. `key` outlives the task.
 Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSchedule schedule, bool isRequired = true);
 
-/// Whether `run` was refused a lock other than `key`, which a killed run still holds. That is no accident.
-[[nodiscard]] bool isLockedOut(const ProgramTrace& run, const ProgramTrace& undisturbed, const ProgramKey& key);
-
+[[nodiscard]] QSet<QByteArray> groupsOfProgramKeys(const QList<ProgramKey>& keys);
 /// The possible locks of `first` for which `second` has neither the same key nor a key of its own.
 [[nodiscard]] QList<ProgramKey> missedKeysOf(
     const ProgramTrace& second, const ProgramTrace& first, QList<ProgramKey> keys);

@@ -86,7 +86,7 @@ QHash<ProgramKey, SnapshotKey> keysWrittenWithLock(const ProgramHold& hold)
     QHash<ProgramKey, SnapshotKey> written;
     const ProgramSteps steps = hold.earlier + ProgramSteps { hold.acquisition } + hold.steps;
     for (const ProgramStep& step : steps) {
-        for (const QList<SnapshotKey> states = step.after.keys + step.stored; const SnapshotKey& state : states) {
+        for (const SnapshotKey& state : step.after.keys) {
             const ProgramKey key { state.database, state.name };
             const bool isOtherLock = step.isConditional && step.acquires(key) && !step.names(hold.key);
             const bool isInTime = step.sentAt() < hold.releasedAt() && !written.contains(key);

@@ -25,17 +25,14 @@ bool sendsIncrement(const ProgramStep& step, const ProgramKey& key)
 }
 
 /// A sliding window also drops members, but only in the step that adds one.
-bool givesKeyBack(const ProgramStep& step, const ProgramKey& key)
-{
-    const SnapshotKey* const before = step.stateBefore(key);
-    const SnapshotKey* const after = step.stateAfter(key);
-    return step.releases(key) || (before && after && after->parts.size() < before->parts.size());
-}
-
 bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramKey& key)
 {
-    return std::ranges::any_of(
-        trace.steps, [&](const ProgramStep& later) { return later.sentAt() > time && givesKeyBack(later, key); });
+    return std::ranges::any_of(trace.steps, [&](const ProgramStep& step) {
+        const SnapshotKey* const before = step.stateBefore(key);
+        const SnapshotKey* const after = step.stateAfter(key);
+        const bool dropsMember = before && after && after->parts.size() < before->parts.size();
+        return step.sentAt() > time && (step.releases(key) || dropsMember);
+    });
 }
 
 std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
@@ -58,18 +55,16 @@ std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
 /// Whether the run deletes the key after `write`, or prints its work while the key has a TTL.
 bool isUsedLikeLock(const ProgramTrace& trace, const ProgramStep& write, const ProgramKey& key)
 {
-    const auto deletes = [&](const ProgramStep& step) {
-        return step.sentAt() > write.sentAt() && step.names(key) && step.mayDelete.contains(key.name);
-    };
-    const auto isLaterWork = [&write](const ProgramLine& line) { return line.matchesWork && line.at > write.sentAt(); };
+    const ProgramTrace later = trace.between(write.sentAt());
+    const auto deletes = [&](const ProgramStep& step) { return step.names(key) && step.mayDelete.contains(key.name); };
     const auto setsTtl = [](const QByteArray& word) {
         const QByteArray option = word.toUpper();
         return option == "EX" || option == "PX" || option.endsWith("SETEX");
     };
 
     const bool coversWork
-        = std::ranges::any_of(write.words(), setsTtl) && std::ranges::any_of(trace.lines, isLaterWork);
-    return coversWork || std::ranges::any_of(trace.steps, deletes);
+        = std::ranges::any_of(write.words(), setsTtl) && std::ranges::any_of(later.lines, &ProgramLine::matchesWork);
+    return coversWork || std::ranges::any_of(later.steps, deletes);
 }
 
 } // namespace

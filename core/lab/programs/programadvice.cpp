@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programadvice.h"
 
+#include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
@@ -75,10 +76,9 @@ const ProgramStep* findVainAttempt(const ProgramTrace& trace)
             written.insert({ step.database, step.mayRenew.first() });
     }
 
-    const auto attempt = std::ranges::find_if(trace.steps, [&written](const ProgramStep& step) {
+    return findWhere(trace.steps, [&written](const ProgramStep& step) {
         return isVainAttempt(step) && !written.contains({ step.database, step.keys.first() });
     });
-    return attempt == trace.steps.end() ? nullptr : &*attempt;
 }
 
 /// The source of a script that the run has loaded, or else `word` itself.
@@ -140,11 +140,9 @@ QString missingLockText(const ProgramTrace& trace)
             + (trace.connectedAt ? QString() : QString(u' ' + missingLockText({})));
     if (!trace.connectedAt)
         return StressText::tr("The program did not connect to the private server.") + u' '
-            + textForProgram(
-                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
-                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port."),
-                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
-                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”."));
+            + StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
+                             "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use %1.")
+                  .arg(textForProgram(QStringLiteral("--redis-port"), StressText::tr("“Redis port”")));
 
     if (attempt)
         return StressText::tr(

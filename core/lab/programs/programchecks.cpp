@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programchecks.h"
 
+#include "base/config/typedbytes.h"
 #include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "base/text/shellword.h"
@@ -30,20 +31,10 @@ constexpr std::array<ProgramCheckName, 7> programCheckNames { {
         QT_TRANSLATE_NOOP("lockscope::Stress", "An error or a lost reply is not taken for an acquisition") },
 } };
 
-QString ignorePatternOf(const QByteArray& key)
-{
-    QByteArray pattern;
-    for (const char c : key) {
-        if (QByteArrayView("*?[\\").contains(c))
-            pattern += '\\';
-        pattern += c;
-    }
-    return shellWord(withMaskedUrls(pattern));
-}
-
 /// What to do if the program is meant to behave like this.
 QString exceptionText(Mistake mistake, const QByteArray& key)
 {
+    const QString pattern = shellWord(withMaskedUrls(literalPattern(key)));
     if (mistake == Mistake::SharedToken)
         return StressText::tr("If each real instance is configured with its own token, start the program with a "
                               "script that gives each run its own.");
@@ -51,10 +42,10 @@ QString exceptionText(Mistake mistake, const QByteArray& key)
         return textForProgram(
             StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
             StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
-            .arg(ignorePatternOf(key));
+            .arg(pattern);
     return textForProgram(StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."),
         StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."))
-        .arg(ignorePatternOf(key));
+        .arg(pattern);
 }
 
 } // namespace
@@ -71,10 +62,10 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, const MistakeTe
     add(check, CheckResult::Failed, text);
 }
 
-void ProgramChecks::block(ProgramCheck check, const QString& reason)
+void ProgramChecks::skip(ProgramCheck check, const QString& reason, bool isObstacle)
 {
-    skip(check, reason);
-    if (m_obstacle.isEmpty())
+    add(check, CheckResult::NotTested, { reason, {} });
+    if (isObstacle && m_obstacle.isEmpty())
         m_obstacle = reason;
 }
 

@@ -30,9 +30,9 @@ public:
 
     // A check that gets several results keeps the worst one.
     void pass(ProgramCheck check) { add(check, CheckResult::Passed, {}); }
-    void skip(ProgramCheck check, const QString& reason) { add(check, CheckResult::NotTested, { reason, {} }); }
-    /// Skips a check that should have run, so that the test must not pass. `reason` names the key.
-    void block(ProgramCheck check, const QString& reason);
+    /// With `isObstacle`, the check should have run, so that the test must not pass. `reason` then names the key.
+    void skip(ProgramCheck check, const QString& reason, bool isObstacle = false);
+    void block(ProgramCheck check, const QString& reason) { skip(check, reason, true); }
     /// `finding` as in LockCheck.
     void remark(ProgramCheck check, const QString& finding, const QString& cause, const QString& fix)
     {

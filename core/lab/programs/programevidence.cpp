@@ -8,7 +8,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <iterator>
 
 namespace lockscope {
 
@@ -30,13 +29,6 @@ StepsByShape stepsByShape(const ProgramSteps& steps)
         if (!found.contains(step.shape))
             found.insert(step.shape, &step);
     }
-    return found;
-}
-
-template <typename Predicate> ProgramSteps stepsWhere(const ProgramSteps& steps, Predicate isWanted)
-{
-    ProgramSteps found;
-    std::ranges::copy_if(steps, std::back_inserter(found), isWanted);
     return found;
 }
 
@@ -128,7 +120,7 @@ bool skipsVaryingWrite(const ProgramTrace& trace, const ProgramHold& hold, const
         const auto varies = [&](const ProgramStep& step) {
             return !step.names(one.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape);
         };
-        return mapTo<QSet<QByteArray>>(stepsWhere(one.steps, varies), skeletonOf);
+        return mapTo<QSet<QByteArray>>(itemsWhere(one.steps, varies), skeletonOf);
     };
     const QSet<QByteArray> writes = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
     return trace.hasFinished() && !mapTo<QSet<QByteArray>>(trace.steps, skeletonOf).contains(writes);
@@ -219,19 +211,15 @@ QList<ProgramKey> keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
 /// Printed work decides if there is any. A note about the holder, in a key that is named after the lock, is not work.
 bool followsWorkOfHold(const ProgramTrace& trace, const ProgramHold& hold, const ProgramStep& step)
 {
-    const auto work = std::ranges::find_if(trace.lines, [&hold](const ProgramLine& line) {
-        return line.matchesWork && !line.isFromTrigger && line.at > hold.acquisition.sentAt();
-    });
-    if (work != trace.lines.end())
-        return work->at <= step.sentAt();
+    const ProgramTrace held = trace.between(hold.acquisition.sentAt());
+    const ProgramLines lines = itemsWhere(held.lines, [](const ProgramLine& line) { return line.matchesWork; });
+    if (const ProgramLine* const printed = findBy(lines, false, &ProgramLine::isFromTrigger))
+        return printed->at <= step.sentAt();
 
-    const auto isResponse = [&](const ProgramLine& line) {
-        return line.matchesWork && line.at > hold.acquisition.sentAt() && line.at <= step.sentAt();
-    };
     const auto isWork = [&](const ProgramStep& other) {
         return other.sentAt() < step.sentAt() && other.hasWritten() && !other.keys.value(0).startsWith(hold.key.name);
     };
-    return std::ranges::any_of(trace.lines, isResponse) || std::ranges::any_of(hold.steps, isWork);
+    return (!lines.isEmpty() && lines.first().at <= step.sentAt()) || std::ranges::any_of(held.steps, isWork);
 }
 
 const QRegularExpression& unixTimePattern()
@@ -282,20 +270,9 @@ void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
 
     if (release >= 0) {
         hold.steps.resize(release + 1);
-        hold.isReleasedByNewExpiry = !hold.steps.constLast().shortens(hold.key);
+        hold.release = hold.steps.constLast().shortens(hold.key) ? ProgramHold::Release::Removal
+                                                                 : ProgramHold::Release::NewExpiry;
     }
-}
-
-/// Extends a hold whose key has expired to the first deletion among the `later` steps, if there is one.
-void appendLateRelease(ProgramHold& hold, const ProgramSteps& later)
-{
-    const auto write
-        = std::ranges::find_if(later, [&hold](const ProgramStep& step) { return step.mayWrite(hold.key); });
-    const auto release = std::find_if(write, later.end(),
-        [&hold](const ProgramStep& step) { return step.releases(hold.key) || step.releasesInVain(hold.key); });
-    hold.hasOutlivedTtl = write != later.end() && write->shape != hold.acquisition.shape;
-    if (hold.hasOutlivedTtl && release != later.end())
-        hold.steps += ProgramSteps(later.begin(), release + 1);
 }
 
 } // namespace
@@ -318,12 +295,12 @@ ProgramTrace ProgramTrace::sinceRelease(const ProgramKey& key, SteadyTime time) 
 
 ProgramSteps ProgramTrace::stepsOn(const ProgramKey& key) const
 {
-    return stepsWhere(steps, [&key](const ProgramStep& step) { return step.names(key) && !step.isBlocking(); });
+    return itemsWhere(steps, [&key](const ProgramStep& step) { return step.names(key) && !step.isBlocking(); });
 }
 
 ProgramSteps ProgramTrace::acquisitionsOf(const ProgramKey& key) const
 {
-    return stepsWhere(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    return itemsWhere(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
 }
 
 const ProgramStep* ProgramTrace::find(const QByteArray& shape) const
@@ -350,9 +327,7 @@ QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(step
 QList<ProgramKey> ProgramTrace::readThenSetKeys() const
 {
     const QList<ProgramKey> created = createdKeys();
-    QList<ProgramKey> keys = keysAcquiredIn(steps, false);
-    keys.removeIf([&created](const ProgramKey& key) { return created.contains(key); });
-    return keys;
+    return itemsWhere(keysAcquiredIn(steps, false), [&](const ProgramKey& key) { return !created.contains(key); });
 }
 
 QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
@@ -386,16 +361,20 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
     hold.shapesOfRun = mapTo<QSet<QByteArray>>(trace.steps, &ProgramStep::shape);
 
-    auto step = first + 1;
-    for (; step != trace.steps.end() && !step->misses(key); ++step) {
-        hold.steps.append(*step);
-        if (step->releases(key))
-            return hold;
+    const auto end = trace.steps.end();
+    const auto deletes = [&key](const ProgramStep& step) { return step.releases(key) || step.releasesInVain(key); };
+    const auto expiry = std::find_if(first + 1, end, [&key](const ProgramStep& step) { return step.misses(key); });
+    const auto deletion = std::find_if(first + 1, end, deletes);
+    if (deletion >= expiry) {
+        hold.steps = ProgramSteps(first + 1, expiry);
+        findShorteningRelease(hold, trace);
+        const auto write = std::find_if(expiry, end, [&key](const ProgramStep& step) { return step.mayWrite(key); });
+        hold.hasOutlivedTtl = !hold.isReleased() && write != end && write->shape != first->shape;
     }
-
-    findShorteningRelease(hold, trace);
-    if (!hold.isReleased())
-        appendLateRelease(hold, ProgramSteps(step, trace.steps.end()));
+    if (deletion < expiry || (hold.hasOutlivedTtl && deletion != end)) {
+        hold.steps = ProgramSteps(first + 1, deletion + 1);
+        hold.release = Release::Removal;
+    }
     return hold;
 }
 
@@ -406,21 +385,12 @@ SnapshotKey ProgramHold::heldState() const
     return token().ttlMs < 0 && ttl() ? *setter->stateAfter(key) : token();
 }
 
-bool ProgramHold::isReleased() const
-{
-    if (steps.isEmpty())
-        return false;
-
-    const ProgramStep& last = steps.last();
-    return isReleasedByNewExpiry || last.releases(key) || last.releasesInVain(key) || last.shortens(key);
-}
-
 bool ProgramHold::isRelease(qsizetype step) const
 {
     const ProgramStep& write = steps[step];
     if ((isReleased() && step + 1 == steps.size()) || write.releasesInVain(key))
         return true;
-    if (!isReleasedByNewExpiry || !write.changes(key))
+    if (release != Release::NewExpiry || !write.changes(key))
         return false;
 
     const SnapshotKey& written = *write.stateAfter(key);
@@ -516,14 +486,13 @@ QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramK
 {
     const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
     const ProgramHold hold = ProgramHold::of(trace, key);
-    QList<ProgramKey> keys = trace.createdKeys();
-    keys.removeIf([&](const ProgramKey& other) {
-        return other == key || !releases.contains(other) || releases[other] < hold.acquisition.sentAt();
+    const QList<ProgramKey> keys = itemsWhere(trace.createdKeys(), [&](const ProgramKey& other) {
+        return other != key && releases.value(other, SteadyTime::min()) >= hold.acquisition.sentAt();
     });
 
     // The keys are in the order of their acquisitions.
     QList<ProgramHold> found;
-    for (const ProgramKey& other : std::as_const(keys)) {
+    for (const ProgramKey& other : keys) {
         const ProgramHold beside = ProgramHold::of(trace, other);
         if (beside.acquisition.sentAt() > hold.releasedAt() || found.size() == programlimits::keys)
             break;

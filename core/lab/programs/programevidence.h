@@ -14,6 +14,12 @@ namespace lockscope {
 
 using ProgramSteps = QList<ProgramStep>;
 
+template <typename Item, typename Predicate> [[nodiscard]] QList<Item> itemsWhere(QList<Item> items, Predicate isWanted)
+{
+    items.removeIf([&isWanted](const Item& item) { return !isWanted(item); });
+    return items;
+}
+
 /// A lease that outlasts every run that waits for it.
 inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
 /// A shift of times after which every lock is stale.
@@ -78,9 +84,12 @@ struct ProgramHold {
     bool hasExited = false; ///< the run ended by itself
     bool hasOutlivedTtl = false; ///< the run tried to release or renew the key after it had expired
     QSet<QByteArray> shapesOfRun {};
-    /// The last step ends the lease without shortening a TTL: it gives the key a TTL, or lowers a deadline in its
-    /// value.
-    bool isReleasedByNewExpiry = false;
+    /// What the last step did to end the hold.
+    enum class Release : quint8 {
+        None,
+        Removal, ///< it deleted the key, also in vain, or shortened its TTL
+        NewExpiry, ///< after the work, it gave the key a TTL, or lowered a deadline in its value
+    } release = Release::None;
 
     /// `trace` must contain an acquisition of `key`.
     [[nodiscard]] static ProgramHold of(const ProgramTrace& trace, const ProgramKey& key);
@@ -91,8 +100,7 @@ struct ProgramHold {
     /// The step at which a rival has to meet the key: the acquisition, or its read or WATCH. A key that appears after
     /// WATCH aborts any transaction, which is no refusal.
     [[nodiscard]] QByteArray attemptShape() const;
-    /// A last write that shortens the lease is a release too, and so is a first TTL that follows the work.
-    [[nodiscard]] bool isReleased() const;
+    [[nodiscard]] bool isReleased() const { return release != Release::None; }
     /// Also true for a write that removes the TTL before the release sets a shorter one.
     [[nodiscard]] bool isRelease(qsizetype step) const;
     /// Whether the key is released, named or created like a lock. Scripts and transactions also create plain data.
@@ -113,7 +121,7 @@ struct ProgramHold {
     /// Also true if only the release sets a TTL.
     [[nodiscard]] bool getsTtl() const
     {
-        return ttl() || (isReleasedByNewExpiry && steps.last().stateAfter(key)->ttlMs >= 0);
+        return ttl() || (release == Release::NewExpiry && steps.last().stateAfter(key)->ttlMs >= 0);
     }
 };
 

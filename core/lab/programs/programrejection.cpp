@@ -18,14 +18,6 @@ bool isFailedStep(const ProgramStep& step)
     return step.reply().startsWith('-') || (step.name() == "EXEC" && step.reply().contains("\r\n-ERR "));
 }
 
-bool isUnsupportedStep(const ProgramStep& step)
-{
-    static const QRegularExpression unsupported(
-        QStringLiteral("unknown (?:\\w+ )?command|syntax error|wrong number of arg|unsupported option|^-EXECABORT"),
-        QRegularExpression::CaseInsensitiveOption);
-    return isFailedStep(step) && QString::fromLatin1(step.reply()).contains(unsupported);
-}
-
 // A trace has no step that got NOSCRIPT, and the data limit has a message of its own. A script may return an error
 // on purpose, for example as a refusal.
 bool isRejectedStep(const ProgramStep& step)
@@ -75,6 +67,14 @@ QList<ProgramRejection> rejectionsOfScriptLoad(const ProgramTrace& trace)
 
 } // namespace
 
+bool isUnsupportedStep(const ProgramStep& step)
+{
+    static const QRegularExpression unsupported(
+        QStringLiteral("unknown (?:\\w+ )?command|syntax error|wrong number of arg|unsupported option|^-EXECABORT"),
+        QRegularExpression::CaseInsensitiveOption);
+    return isFailedStep(step) && QString::fromLatin1(step.reply()).contains(unsupported);
+}
+
 QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
 {
     QList<ProgramRejection> found;
@@ -96,13 +96,6 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
         }
     }
     return found + rejectionsOfScriptLoad(trace);
-}
-
-std::optional<ProgramRejection> ProgramRejection::ofRival(const ProgramTrace& trace, const ProgramKey& key)
-{
-    const ProgramSteps steps = trace.stepsOn(key);
-    const bool isRejected = !steps.isEmpty() && isUnsupportedStep(steps.last());
-    return isRejected ? std::optional(ProgramRejection { key, steps.last() }) : std::nullopt;
 }
 
 QString ProgramRejection::text(const ProgramTrace& trace, const QString& server, const ProgramSecrets& secrets) const

@@ -6,6 +6,9 @@
 
 namespace lockscope {
 
+/// Unlike an error that a script may return on purpose.
+[[nodiscard]] bool isUnsupportedStep(const ProgramStep& step);
+
 /// A command that the private server rejected, and that the run did not replace with another. A newer server may run
 /// it, so its effect is unknown. No I/O. A value.
 struct ProgramRejection {
@@ -15,8 +18,6 @@ struct ProgramRejection {
 
     /// For an undisturbed run: the rejected attempts to acquire a key, and the rejected commands on a held one.
     [[nodiscard]] static QList<ProgramRejection> allOf(const ProgramTrace& trace);
-    /// For a run that met another holder's `key`. Its scripts may report that with errors of their own.
-    [[nodiscard]] static std::optional<ProgramRejection> ofRival(const ProgramTrace& trace, const ProgramKey& key);
 
     /// Translated. `server` is the private server's name and version.
     [[nodiscard]] QString text(const ProgramTrace& trace, const QString& server, const ProgramSecrets& secrets) const;

@@ -69,7 +69,7 @@ ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     m_proxy.acceptAnyLogin();
 }
 
-Task<> ProgramRun::start(Leftovers leftovers)
+Task<> ProgramRun::start()
 {
     Trial& trial = m_context.trial;
     if (m_context.runs >= m_context.budget.runs)
@@ -77,13 +77,11 @@ Task<> ProgramRun::start(Leftovers leftovers)
             StressText::tr("The test reached its limit of %1 runs. Select fewer keys.").arg(m_context.budget.runs));
 
     co_await m_context.sandbox.skipTime();
-    if (leftovers == Leftovers::Removed) {
-        if (m_context.startsEmpty)
-            co_await m_context.sandbox.removeAll();
-        const QList<ProgramKey> keys = m_context.createdKeys + std::exchange(m_context.placedKeys, {}).values();
-        for (const ProgramKey& key : keys)
-            co_await m_context.sandbox.remove(key);
-    }
+    if (m_context.startsEmpty)
+        co_await m_context.sandbox.removeAll();
+    const QList<ProgramKey> keys = m_context.createdKeys + std::exchange(m_context.placedKeys, {}).values();
+    for (const ProgramKey& key : keys)
+        co_await m_context.sandbox.remove(key);
 
     const Status listening = m_proxy.listen(m_context.config.redisPort);
     if (!listening)
@@ -200,19 +198,6 @@ Task<> ProgramRun::awaitCommand()
     co_await trial.waitFor(hasResponse, lastResponseLimit);
 }
 
-bool ProgramRun::isSignalDue() const
-{
-    return m_shutdownTime && !m_trace.signaledAt && !m_process->exitCode() && steadyNow() >= deadline();
-}
-
-void ProgramRun::sendSignal()
-{
-    m_trace.signaledAt = steadyNow();
-    m_earliestEnd = *m_trace.signaledAt + *m_shutdownTime;
-    m_latestEnd = m_earliestEnd;
-    m_process->terminate();
-}
-
 Task<bool> ProgramRun::next()
 {
     if (!m_process)
@@ -220,8 +205,11 @@ Task<bool> ProgramRun::next()
     co_await awaitCommand();
 
     const SteadyTime now = steadyNow();
-    if (isSignalDue()) {
-        sendSignal();
+    if (m_shutdownTime && !m_trace.signaledAt && !m_process->exitCode() && now >= deadline()) {
+        m_trace.signaledAt = now;
+        m_earliestEnd = now + *m_shutdownTime;
+        m_latestEnd = m_earliestEnd;
+        m_process->terminate();
         co_await awaitCommand();
     }
 
@@ -290,34 +278,26 @@ bool ProgramRun::needsSnapshots() const
     return m_step.isConditional || m_step.followsRead || std::ranges::any_of(m_step.keys, isWatched);
 }
 
-Task<> ProgramRun::forward()
-{
-    send(std::nullopt);
-    const auto isAnswered = [this] { return m_proxy.isAnswered(m_connection); };
-    const SteadyTime limit = steadyNow() + programlimits::connection;
-    co_await m_context.trial.waitUntil(isAnswered, limit);
-}
-
 Task<> ProgramRun::pass()
 {
-    const bool isPlainWrite = m_step.hasWriteCommand && !m_step.isQueued && !m_step.isBlocking();
-    const bool isSmall = m_storedShapes.size() + m_step.keys.size() <= observedShapesOfRun;
-    if (needsSnapshots()) {
+    // The other holder needs the deadline or the heartbeat that a holder writes to another key.
+    const bool isPlainWrite = m_step.hasWriteCommand && !m_step.isQueued && !m_step.isBlocking() && !needsSnapshots();
+    const bool isSampled = m_isUndisturbed && isPlainWrite && !m_writtenShapes.contains(m_step.shape)
+        && m_writtenShapes.size() + m_step.keys.size() <= observedShapesOfRun;
+    if (isSampled)
+        m_writtenShapes.insert(m_step.shape);
+
+    if (isSampled || needsSnapshots()) {
         m_step.before = co_await m_context.sandbox.read(m_step.database, m_step.keys);
-        co_await forward();
+        send(std::nullopt);
+        const auto isAnswered = [this] { return m_proxy.isAnswered(m_connection); };
+        co_await m_context.trial.waitUntil(isAnswered, steadyNow() + programlimits::connection);
         m_step.after = co_await m_context.sandbox.read(m_step.database, m_step.keys);
-    } else if (m_isUndisturbed && isPlainWrite && isSmall && !m_storedShapes.contains(m_step.shape)) {
-        m_storedShapes.insert(m_step.shape);
-        co_await forward();
-        const KeySnapshot stored = co_await m_context.sandbox.read(m_step.database, m_step.keys);
-        m_step.stored = stored.keys;
     } else {
         send(std::nullopt);
     }
     record();
 }
-
-void ProgramRun::fail(StepProxy::Failure failure) { send(failure); }
 
 void ProgramRun::record()
 {

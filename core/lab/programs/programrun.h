@@ -58,13 +58,11 @@ struct ProgramContext {
 class ProgramRun {
 public:
     using StepTest = std::function<bool(const ProgramStep&)>;
-    /// The possible locks without a TTL that the last run has left.
-    enum class Leftovers : quint8 { Removed, Kept };
 
     ProgramRun(ProgramContext& context, ProgramPlan plan);
 
-    /// Lets every TTL elapse, so that no earlier experiment affects the run, and starts the program.
-    Task<> start(Leftovers leftovers = Leftovers::Removed);
+    /// Frees every possible lock, so that no earlier experiment affects the run, and starts the program.
+    Task<> start();
     /// Waits for the next step; the first call implies start(). Returns false once the run has exited, or was killed at
     /// one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of the work is too
     /// slow.
@@ -73,7 +71,7 @@ public:
     [[nodiscard]] const ProgramStep& step() const { return m_step; }
     /// Sends the step to the server, also after kill().
     Task<> pass();
-    void fail(StepProxy::Failure failure);
+    void fail(StepProxy::Failure failure) { send(failure); }
 
     /// Passes the steps before the first one that `isDue`. Returns whether the run got that far.
     Task<bool> runUpTo(StepTest isDue);
@@ -100,8 +98,6 @@ private:
     {
         return std::min(std::max(m_pace.deadline(), m_earliestEnd), m_latestEnd);
     }
-    [[nodiscard]] bool isSignalDue() const;
-    void sendSignal();
     Task<> awaitCommand();
     void observeConnections();
     void tendTrigger();
@@ -110,7 +106,6 @@ private:
     void recordLine(ProgramLine line);
     void announce(const StepProxy::Waiting& command);
     void send(std::optional<StepProxy::Failure> failure);
-    Task<> forward();
     [[nodiscard]] bool needsSnapshots() const;
     void record();
 
@@ -129,7 +124,7 @@ private:
     SteadyTime m_earliestEnd = SteadyTime::min();
     SteadyTime m_latestEnd = SteadyTime::max();
     QSet<QByteArray> m_observedShapes;
-    QSet<QByteArray> m_storedShapes; ///< see ProgramStep::stored
+    QSet<QByteArray> m_writtenShapes; ///< of the steps that got snapshots only because they write
     bool m_hasPrintedWork = false;
     ProgramTrace m_trace;
     qsizetype m_recordedBytes = 0;

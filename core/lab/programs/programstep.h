@@ -43,10 +43,10 @@ struct ProgramStep {
     bool mayCompare = false; ///< its effect can depend on a key's value
     bool hasWriteCommand = false; ///< a script does not count
     bool mayReadClock = false; ///< its script calls TIME
-    /// Of `keys`. Empty unless the step is conditional, follows a read, or names a key that may be a lock.
+    /// Of `keys`. Empty unless the step is conditional, follows a read, names a key that may be a lock, or is one of
+    /// the first writes of an undisturbed run.
     KeySnapshot before {};
     KeySnapshot after {};
-    QList<SnapshotKey> stored {}; ///< what a write without snapshots left; only for the first few of an undisturbed run
 
     [[nodiscard]] const QByteArray& name() const { return commands.back()->words.constFirst(); }
     [[nodiscard]] const QByteArray& reply() const { return commands.back()->reply; }

@@ -42,15 +42,24 @@ QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
     return { keys.begin(), keys.end() };
 }
 
+QString workOptionText() { return textForProgram(QStringLiteral("--work"), StressText::tr("“Work”")); }
+
+QString unexaminedKeysText(qsizetype tested, qsizetype all)
+{
+    return textForProgram(
+        StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
+        StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
+        .arg(QString::number(tested), QString::number(all));
+}
+
 /// Whether `other` has acquired and released a lock of the program that `run` has not reached.
 bool hasMissedLock(const ProgramConfig& config, const ProgramTrace& run, const ProgramTrace& other)
 {
     const QHash<ProgramKey, SteadyTime> releases = other.firstReleases();
-    QList<ProgramKey> keys = other.createdKeys();
-    keys.removeIf([&](const ProgramKey& key) {
-        return !releases.contains(key) || !isSelectedProgramKey(config, key) || !isProgramsOwnKey(config, key);
-    });
-    return !missedKeysOf(run, other, keys).isEmpty();
+    const auto isLock = [&](const ProgramKey& key) {
+        return releases.contains(key) && isSelectedProgramKey(config, key) && isProgramsOwnKey(config, key);
+    };
+    return !missedKeysOf(run, other, itemsWhere(other.createdKeys(), isLock)).isEmpty();
 }
 
 } // namespace
@@ -125,18 +134,15 @@ void ProgramTester::finish(const QString& obstacle)
     const bool hasWithdrawn = m_otherServers.withdrawVerdicts(m_report);
     noteUntestedGroups();
 
-    if (const std::optional<ProgramKey> key = unsharedLock(); key && hasOwnLock()) {
-        ProgramChecks unshared(key->name, std::nullopt);
-        unshared.skip(ProgramCheck::Exclusion, unsharedKeyText(*key));
-        m_report.checks += unshared.results();
-    }
-
     // A program that never reached the private server has no quorum to speak of, only a wrong address.
-    const bool mayHaveQuorum = !m_possibleLocks.isEmpty() && (hasWithdrawn || m_report.locks.isEmpty());
+    const bool mayHaveQuorum = !m_possibleLocks.isEmpty() && (hasWithdrawn || m_locks.isEmpty());
     QStringList causes { mayHaveQuorum ? m_otherServers.obstacle() : QString(), obstacleOfRejections(), obstacle,
         m_blockedChecks.value(0), obstacleOfBroker() };
-    if (m_report.locks.isEmpty() || !obstacleOfBroker().isEmpty())
-        causes += obstaclesWithoutLock();
+    if (m_locks.isEmpty() || !obstacleOfBroker().isEmpty()) {
+        const std::optional<UnseenLock> unseen = findUnseenLock(m_first);
+        causes << m_ownerAdvice << m_unsharedAdvice
+               << (unseen && unseen->isLikely ? unseenLockText(*unseen) : QString());
+    }
     causes.removeAll(QString());
     causes.removeDuplicates();
     m_report.obstacle = causes.join(u' ');
@@ -172,37 +178,16 @@ Task<> ProgramTester::test(Trial& trial)
         co_await examine(context, key);
 
     m_unexaminedKeys = keys.mid(examined.size());
-    noteUnexaminedKeys(examined);
+    if (!m_unexaminedKeys.isEmpty()) {
+        ProgramChecks rest(m_unexaminedKeys.constFirst().name, std::nullopt);
+        rest.skip(ProgramCheck::Exclusion, unexaminedKeysText(examined.size(), keys.size()));
+        m_report.checks += rest.results();
+    }
     const QString obstacle = obstacleOfHolds(examined);
     if (!obstacle.isEmpty())
         co_await trial.notTested(obstacle);
-    advise();
-}
-
-// The keys of one group share their code, so one of them stands for the others.
-void ProgramTester::noteUnexaminedKeys(const QList<ProgramKey>& examined)
-{
-    if (m_unexaminedKeys.isEmpty())
-        return;
-
-    const QString text = textForProgram(
-        StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
-        StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
-                             .arg(examined.size())
-                             .arg(examined.size() + m_unexaminedKeys.size());
-    ProgramChecks rest(m_unexaminedKeys.constFirst().name, std::nullopt);
-    rest.skip(ProgramCheck::Exclusion, text);
-    m_report.checks += rest.results();
-
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
-    const auto isUntestedLock = [&](const ProgramKey& key) {
-        const auto isAlike
-            = [&key](const ProgramKey& other) { return groupPatternOf(other.name) == groupPatternOf(key.name); };
-        return (releases.contains(key) || hasLockName(key)) && isProgramsOwnKey(m_config, key)
-            && std::ranges::none_of(examined, isAlike);
-    };
-    if (std::ranges::any_of(m_unexaminedKeys, isUntestedLock))
-        m_blockedChecks += text;
+    const auto matters = [this](const ProgramKey& key) { return !hasOwnLock() || m_locks.contains(key); };
+    advise(std::any_of(m_keysNeedingWork.cbegin(), m_keysNeedingWork.cend(), matters));
 }
 
 Task<> ProgramTester::runFirst(ProgramContext& context)
@@ -217,9 +202,7 @@ Task<> ProgramTester::runFirst(ProgramContext& context)
     m_runningFirst = &run;
     co_await run.finish();
     m_runningFirst = nullptr;
-    m_first = run.trace();
-    m_possibleLocks = possibleLocks();
-    m_report.exitCode = m_first.exitCode;
+    adoptFirstRun(run.trace());
     run.copyOutputTo(m_report);
 
     const QString obstacle = explainFirstRun();
@@ -305,12 +288,10 @@ QString ProgramTester::explainMissingLock()
 
     addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
     adviseWork(m_report, m_config);
-    return textForProgram(
-        StressText::tr("The program reads %1 and then sets it. Only a line that matches --work can show whether "
-                       "this key is a lock or a cache."),
-        StressText::tr("The program reads %1 and then sets it. Only a line that matches “Work” can show whether this "
-                       "key is a lock or a cache."))
-        .arg(programKeyText(flag->name));
+    return StressText::tr(
+        "The program reads %1 and then sets it. Only a line that matches %2 can show whether this key "
+        "is a lock or a cache.")
+        .arg(programKeyText(flag->name), workOptionText());
 }
 
 QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second)
@@ -321,18 +302,12 @@ QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const P
 
     for (const ProgramKey& key : likeliest)
         addHolderLines(m_report, holderLinesOf(m_first, second, key, {}), m_secrets);
-    if (m_config.trigger.isEmpty() && isIdleWorker(m_first))
-        adviseTrigger(m_report, m_config, m_first);
-    else
-        adviseWork(m_report, m_config);
-
-    return showsWork(keys, m_first)
-        ? textForProgram(StressText::tr("The second run did not repeat the line that matched --work. Make "
-                                        "sure that every run has the same work to do."),
-            StressText::tr("The second run did not repeat the line that matched “Work”. Make sure that every run has "
-                           "the same work to do."))
-        : textForProgram(StressText::tr("No line matched --work after the program had acquired a lock."),
-            StressText::tr("No line matched “Work” after the program had acquired a lock."));
+    advise(true);
+    if (!showsWork(keys, m_first))
+        return StressText::tr("No line matched %1 after the program had acquired a lock.").arg(workOptionText());
+    return StressText::tr("The second run did not repeat the line that matched %1. Make sure that every run has the "
+                          "same work to do.")
+        .arg(workOptionText());
 }
 
 /// True without a pattern.
@@ -376,28 +351,19 @@ QString ProgramTester::obstacleOfRejections() const
 
 QString ProgramTester::obstacleOfBroker() const
 {
-    QByteArray passed;
-    for (const LockCheck& check : m_report.checks) {
-        const bool isOwn = isProgramsOwnKey(m_config, { 0, check.key });
-        if (check.result == CheckResult::Failed || (check.result == CheckResult::Passed && isOwn))
-            return {};
-        if (check.result == CheckResult::Passed)
-            passed = check.key;
-    }
-
-    if (passed.isEmpty())
+    if (m_locks.isEmpty() || hasOwnLock() || countChecks(m_report.checks, CheckResult::Failed) > 0)
         return {};
     return textForProgram(
         StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
                        "program's own lock, or name this key with --match."),
         StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
                        "program's own lock, or enter this key in “Match”."))
-        .arg(programKeyText(passed));
+        .arg(programKeyText(m_locks.last().name));
 }
 
 QString ProgramTester::obstacleOfUnseenWork() const
 {
-    if (!m_config.work.isEmpty() || m_hasSeenWork || m_report.locks.isEmpty())
+    if (!m_config.work.isEmpty() || m_hasSeenWork || m_locks.isEmpty())
         return {};
 
     const QString text = StressText::tr("A run that is refused %1 omits no line and no other write of a holder, so the "
@@ -411,87 +377,65 @@ QString ProgramTester::obstacleOfUnseenWork() const
               .arg(m_report.holderLines.constFirst().pattern);
 }
 
-QStringList ProgramTester::obstaclesWithoutLock() const
-{
-    QStringList texts { m_ownerAdvice };
-    if (const std::optional<ProgramKey> key = unsharedLock())
-        texts += unsharedKeyText(*key);
-    if (const std::optional<UnseenLock> unseen = findUnseenLock(m_first); unseen && unseen->isLikely)
-        texts += unseenLockText(*unseen);
-    return texts;
-}
-
-std::optional<ProgramKey> ProgramTester::unsharedLock() const
-{
-    const QList<ProgramKey> shared = sharedKeys();
-    if (shared.isEmpty())
-        return std::nullopt;
-
-    const QList<ProgramKey> missed = missedKeys();
-    const QList<ProgramKey> keys = selectedKeys().mid(0, mostComparedKeys);
-    const auto found = std::ranges::find_if(keys, [&](const ProgramKey& key) {
-        const bool isReplaced = !shared.contains(key) && !missed.contains(key);
-        return isReplaced && isProgramsOwnKey(m_config, key)
-            && m_report.untestedGroups.contains(groupPatternOf(key.name));
-    });
-    return found == keys.end() ? std::nullopt : std::optional(*found);
-}
-
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.
 void ProgramTester::noteUntestedGroups()
 {
     const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
-    QList<ProgramKey> keys;
-    for (qsizetype i = 0; i < m_possibleLocks.size(); ++i) {
-        const ProgramKey& key = m_possibleLocks.at(i);
-        const bool isBrokersData = belongsToBroker(key) && !hasLockName(key);
-        const bool mayBeLock = releases.contains(key) || hasLockName(key)
-            || (i < mostComparedKeys && ProgramHold::of(m_first, key).mayBeLock());
-        if (mayBeLock && !isBrokersData)
-            keys.append(key);
-    }
+    qsizetype compared = 0;
+    const auto mayBeLock = [&](const ProgramKey& key) {
+        return hasLockName(key)
+            || (!belongsToBroker(key)
+                && (releases.contains(key)
+                    || (++compared <= mostComparedKeys && ProgramHold::of(m_first, key).mayBeLock())));
+    };
+    const auto isFlag = [&](const ProgramKey& key) {
+        return hasLockName(key) || (releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue());
+    };
+    const QList<ProgramKey> keys
+        = itemsWhere(m_possibleLocks, mayBeLock) + itemsWhere(m_first.readThenSetKeys(), isFlag) + m_unexaminedKeys;
 
-    const QList<ProgramKey> flags = m_first.readThenSetKeys();
-    for (const ProgramKey& key : flags) {
-        if (hasLockName(key) || (releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue()))
-            keys.append(key);
-    }
-    keys += m_unexaminedKeys;
-
-    QList<ProgramKey> shared = m_second.acquiredKeys();
-    shared.removeIf([this](const ProgramKey& key) { return m_unexaminedKeys.contains(key); });
-    QSet<QByteArray> known;
-    for (const ProgramKey& key : std::as_const(m_locks))
-        known.insert(groupPatternOf(key.name));
-    for (const ProgramKey& key : std::as_const(keys)) {
+    QSet<QByteArray> known = groupsOfProgramKeys(m_locks);
+    for (const ProgramKey& key : keys) {
         const QByteArray group = groupPatternOf(key.name);
-        if (isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key) && !known.contains(group)) {
-            known.insert(group);
-            m_report.untestedGroups.append(group);
-            if (releases.contains(key) && shared.contains(key) && hasOwnLock() && isProgramsOwnKey(m_config, key))
-                noteDoubtfulKey(key);
-        }
+        if (!isSelectedProgramKey(m_config, key) || m_dataKeys.contains(key) || known.contains(group))
+            continue;
+        known.insert(group);
+        m_report.untestedGroups.append(group);
+        if (isProgramsOwnKey(m_config, key) && known.size() <= mostComparedKeys && !sharedKeys().isEmpty())
+            noteUntestedKey(key);
     }
 }
 
-// A lock that refuses nobody looks like a scratch value, so the program's other locks must not hide it.
-void ProgramTester::noteDoubtfulKey(const ProgramKey& key)
+void ProgramTester::noteUntestedKey(const ProgramKey& key)
 {
-    const bool isInside = isInsideAtomicLock(key);
-    if (isInside && (!hasLockName(key) || ProgramHold::of(m_first, key).acquisition.keys.size() > 1))
-        return;
+    const bool isReleased = m_first.firstReleases().contains(key);
+    const bool isShared = m_second.acquiredKeys().contains(key);
+    ProgramChecks found(key.name, std::nullopt);
+    const bool isLikeData = groupsOfProgramKeys(m_dataKeys.values()).contains(groupPatternOf(key.name));
+    if (m_unexaminedKeys.contains(key) && !isLikeData && (isReleased || hasLockName(key))) {
+        m_blockedChecks += unexaminedKeysText(m_budget.keys, m_budget.keys + m_unexaminedKeys.size());
+    } else if (!isShared && m_unsharedAdvice.isEmpty() && m_possibleLocks.contains(key)
+        && !missedKeys().contains(key)) {
+        m_unsharedAdvice = unsharedKeyText(key);
+        found.skip(ProgramCheck::Exclusion, m_unsharedAdvice);
+    } else if (isShared && isReleased && !isLikeData && hasOwnLock()) {
+        // A lock that refuses nobody looks like a scratch value, so the program's other locks must not hide it.
+        const bool isInside = isInsideAtomicLock(key);
+        const QString text
+            = StressText::tr("Each run creates and deletes %1, but a refusal of this key was not seen to "
+                             "stop a run, so its writes were not tested.")
+                  .arg(programKeyText(key.name));
+        if (!isInside || (hasLockName(key) && ProgramHold::of(m_first, key).acquisition.keys.size() == 1))
+            found.remark(ProgramCheck::Exclusion, StressText::tr("The key may be a lock that excludes nobody"), text,
+                StressText::tr("Make sure that the program checks the result of the acquisition."));
+        if (!isInside && hasLockName(key))
+            m_blockedChecks += text;
+    }
 
-    const QString text
-        = StressText::tr("Each run creates and deletes %1, but a refusal of this key was not seen to stop "
-                         "a run, so its writes were not tested.")
-              .arg(programKeyText(key.name));
-    ProgramChecks doubt(key.name, std::nullopt);
-    doubt.remark(ProgramCheck::Exclusion, StressText::tr("The key may be a lock that excludes nobody"), text,
-        StressText::tr("Make sure that the program checks the result of the acquisition."));
-    m_report.checks.removeIf([&key](const LockCheck& check) { return check.key == key.name; });
-    m_report.checks += doubt.results();
-    if (hasLockName(key) && !isInside)
-        m_blockedChecks += text;
+    if (hasOwnLock() && !found.results().isEmpty()) {
+        m_report.checks.removeIf([&key](const LockCheck& check) { return check.key == key.name; });
+        m_report.checks += found.results();
+    }
 }
 
 bool ProgramTester::hasOwnLock() const
@@ -499,12 +443,11 @@ bool ProgramTester::hasOwnLock() const
     return std::ranges::any_of(m_locks, [this](const ProgramKey& key) { return isProgramsOwnKey(m_config, key); });
 }
 
-void ProgramTester::advise()
+void ProgramTester::advise(bool needsWork)
 {
-    const auto matters = [this](const ProgramKey& key) { return !hasOwnLock() || m_locks.contains(key); };
     if (m_config.trigger.isEmpty() && isIdleWorker(m_first))
         adviseTrigger(m_report, m_config, m_first);
-    else if (std::any_of(m_keysNeedingWork.cbegin(), m_keysNeedingWork.cend(), matters))
+    else if (needsWork)
         adviseWork(m_report, m_config);
 }
 
@@ -519,9 +462,8 @@ Task<> ProgramTester::runSecond(ProgramContext& context)
 
 QList<ProgramKey> ProgramTester::missedKeys() const
 {
-    QList<ProgramKey> keys = selectedKeys();
-    keys.removeIf([this](const ProgramKey& key) { return !isProgramsOwnKey(m_config, key); });
-    return missedKeysOf(m_second, m_first, keys);
+    const auto isOwn = [this](const ProgramKey& key) { return isProgramsOwnKey(m_config, key); };
+    return missedKeysOf(m_second, m_first, itemsWhere(selectedKeys(), isOwn));
 }
 
 Task<> ProgramTester::findSecondRun(ProgramContext& context)
@@ -530,9 +472,7 @@ Task<> ProgramTester::findSecondRun(ProgramContext& context)
 
     // Only the keys of the first run are examined, so the second run replaces one that has missed a lock.
     if (missedKeys().isEmpty() && hasMissedLock(m_config, m_first, m_second)) {
-        m_first = m_second;
-        m_possibleLocks = possibleLocks();
-        m_report.exitCode = m_first.exitCode;
+        adoptFirstRun(m_second);
         planLaterRuns(context);
         co_await runSecond(context);
     }
@@ -631,8 +571,8 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
 
     const bool hadOwnLock = hasOwnLock();
     m_report.checks += checks;
-    if (const std::optional<ProgramLock> lock = examination.lock()) {
-        m_report.locks.append(*lock);
+    if (examination.exclusion().isLock()) {
+        m_report.locks.append(examination.lock());
         m_locks.append(key);
         m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
     }
@@ -664,19 +604,19 @@ bool ProgramTester::mayBeFlag(const ProgramKey& key) const
     return hold.isReleased() || isNamedByUser || (hold.ttl() && (hold.hasMarkerValue() || hasLockName(key)));
 }
 
-QList<ProgramKey> ProgramTester::possibleLocks() const
+// A key that is read and then set counts only if the printed work follows it.
+void ProgramTester::adoptFirstRun(const ProgramTrace& trace)
 {
-    QList<ProgramKey> flags = m_config.work.isEmpty() ? QList<ProgramKey>() : m_first.readThenSetKeys();
-    flags.removeIf(
-        [this](const ProgramKey& key) { return !mayBeFlag(key) || !ProgramWork(m_first, m_first, key).isKnown(); });
-    return m_first.createdKeys() + flags;
+    m_first = trace;
+    m_report.exitCode = trace.exitCode;
+    m_possibleLocks = trace.createdKeys() + itemsWhere(trace.readThenSetKeys(), [this](const ProgramKey& key) {
+        return !m_config.work.isEmpty() && mayBeFlag(key) && ProgramWork(m_first, m_first, key).isKnown();
+    });
 }
 
 QList<ProgramKey> ProgramTester::selectedKeys() const
 {
-    QList<ProgramKey> keys = m_possibleLocks;
-    keys.removeIf([this](const ProgramKey& key) { return !isSelectedProgramKey(m_config, key); });
-    return keys;
+    return itemsWhere(m_possibleLocks, [this](const ProgramKey& key) { return isSelectedProgramKey(m_config, key); });
 }
 
 QList<ProgramKey> ProgramTester::sharedKeys() const
@@ -686,8 +626,7 @@ QList<ProgramKey> ProgramTester::sharedKeys() const
     const QSet<ProgramKey> repeated(created.begin(), created.end());
     const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
 
-    QList<ProgramKey> keys = selectedKeys();
-    keys.removeIf([&repeated](const ProgramKey& key) { return !repeated.contains(key); });
+    QList<ProgramKey> keys = itemsWhere(selectedKeys(), [&](const ProgramKey& key) { return repeated.contains(key); });
     std::stable_partition(
         keys.begin(), keys.end(), [&releases](const ProgramKey& key) { return releases.contains(key); });
     keys = oneKeyOfEachGroupFirst(keys);
@@ -701,10 +640,8 @@ QList<ProgramKey> ProgramTester::sharedKeys() const
 std::optional<SteadyTime> ProgramTester::lastFirstRelease() const
 {
     const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
-    const QList<ProgramKey> keys = selectedKeys();
-
     std::optional<SteadyTime> last;
-    for (const ProgramKey& key : keys) {
+    for (const QList<ProgramKey> keys = selectedKeys(); const ProgramKey& key : keys) {
         if (releases.contains(key) && last < releases[key])
             last = releases[key];
     }

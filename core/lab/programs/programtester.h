@@ -31,14 +31,13 @@ private:
     /// The checks of `key`. A failure that new runs do not repeat becomes a remark, and prevents a pass.
     Task<QList<LockCheck>> confirm(const KeyUnderTest& key, SchedulePositions failedPositions);
     Task<> examine(ProgramContext& context, ProgramKey key);
+    void adoptFirstRun(const ProgramTrace& trace);
     void planLaterRuns(ProgramContext& context) const;
-    void noteUnexaminedKeys(const QList<ProgramKey>& examined);
     void noteUntestedGroups();
-    void noteDoubtfulKey(const ProgramKey& key);
-    void advise();
+    /// For a possible lock of the program of whose group no key has proved to be a lock.
+    void noteUntestedKey(const ProgramKey& key);
+    void advise(bool needsWork);
 
-    /// Of the first run. A key that is read and then set counts only if the printed work follows it.
-    [[nodiscard]] QList<ProgramKey> possibleLocks() const;
     [[nodiscard]] QList<ProgramKey> selectedKeys() const;
     /// The selected keys that both runs created, the likeliest locks first.
     [[nodiscard]] QList<ProgramKey> sharedKeys() const;
@@ -56,10 +55,6 @@ private:
     [[nodiscard]] QString obstacleOfRejections() const;
     [[nodiscard]] QString obstacleOfBroker() const;
     [[nodiscard]] QString obstacleOfUnseenWork() const;
-    /// The ways on for a test in which none of the program's own keys has proved to be a lock.
-    [[nodiscard]] QStringList obstaclesWithoutLock() const;
-    /// A possible lock whose name differs in each run, although the runs share other keys.
-    [[nodiscard]] std::optional<ProgramKey> unsharedLock() const;
 
     // These return why the test cannot continue, if so, and add the details and the advice to the report.
     [[nodiscard]] QString explainFirstRun();
@@ -83,6 +78,7 @@ private:
     QStringList m_blockedChecks; ///< why checks that should have run did not
     bool m_hasSeenWork = false; ///< see KeyExamination::showsProtectedWork()
     QString m_ownerAdvice; ///< of the first key that has any
+    QString m_unsharedAdvice; ///< for the first possible lock whose name differs in each run
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
     QList<ProgramKey> m_possibleLocks;
     QList<ProgramKey> m_locks;

@@ -22,21 +22,12 @@ QSet<QString> programWordingsOf(const ProgramLines& lines)
     return mapTo<QSet<QString>>(lines, &ProgramLine::wording);
 }
 
-QSet<QString> lockReportsAmong(ProgramLines lines)
-{
-    lines.removeIf([](const ProgramLine& line) { return !onlyReportsLocking(workPatternOf(line.comparable())); });
-    return programWordingsOf(lines);
-}
-
 /// A loop prints the lines that precede its first hold after that hold too.
 ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hold)
 {
     const SteadyTime start = hold.acquisition.sentAt();
     const QSet<QString> early = programWordingsOf(trace.between(SteadyTime::min(), start).lines);
-
-    ProgramLines lines = trace.between(start).lines;
-    lines.removeIf([&early](const ProgramLine& line) { return early.contains(line.wording()); });
-    return lines;
+    return itemsWhere(trace.between(start).lines, [&](const auto& line) { return !early.contains(line.wording()); });
 }
 
 /// Whether the run went on to something else between the release and the line, as a worker does after a mutex of its
@@ -110,9 +101,11 @@ ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, 
     learnSigns(linesDuringHold(first, hold), linesDuringHold(second, twin));
     if (!isKnown()) {
         m_followsRelease = true;
-        m_wordingsOfHold = (programWordingsOf(linesDuringHold(first, hold)) & programWordingsOf(second.lines))
-            | (programWordingsOf(linesDuringHold(second, twin)) & programWordingsOf(first.lines));
-        m_lockReports = lockReportsAmong(linesDuringHold(first, hold) + linesDuringHold(second, twin));
+        const ProgramLines held = linesDuringHold(first, hold) + linesDuringHold(second, twin);
+        const auto isReport
+            = [](const ProgramLine& line) { return onlyReportsLocking(workPatternOf(line.comparable())); };
+        m_wordingsOfHold = programWordingsOf(held) & programWordingsOf(first.lines) & programWordingsOf(second.lines);
+        m_lockReports = programWordingsOf(itemsWhere(held, isReport));
         learnSigns(newLinesSinceHold(first, hold), newLinesSinceHold(second, twin));
     }
     if (isKnown()) {

@@ -3,6 +3,8 @@
 
 #include "base/lookup.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <utility>
 
@@ -57,17 +59,12 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
     return positions;
 }
 
-/// The arguments that may be options. Any other number may count or measure something.
-QSet<QByteArray> argumentsOfModel(const ProgramTrace& model, const ProgramKey& key)
+/// The arguments that look like options. Longer words and other numbers are mostly tokens, counts or times.
+QByteArray optionsOfStep(const ProgramStep& step)
 {
-    QSet<QByteArray> arguments;
-    for (const ProgramSteps steps = model.stepsOn(key); const ProgramStep& step : steps) {
-        for (const QByteArrayList words = step.words(); const QByteArray& word : words) {
-            if (word.toDouble() <= 1 && !step.keys.contains(word))
-                arguments.insert(word);
-        }
-    }
-    return arguments;
+    static const QRegularExpression option(QStringLiteral("^(?:[01]?|[[:alpha:]_]{1,8})$"));
+    const auto isOption = [](const QByteArray& word) { return QString::fromLatin1(word).contains(option); };
+    return itemsWhere(step.words(), isOption).join(' ');
 }
 
 /// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
@@ -83,7 +80,6 @@ QByteArray holdOfPosition(const SchedulePosition& position, int holds)
 
 SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
 {
-    const QSet<QByteArray> constants = argumentsOfModel(models.value(0), key) & argumentsOfModel(models.value(1), key);
     SchedulePositions distinct;
     QSet<QByteArray> known;
     for (const ProgramTrace& model : models) {
@@ -91,12 +87,10 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
         QByteArray previous;
         for (const SchedulePositions all = commandsOfModel(model, key); SchedulePosition position : all) {
             const SnapshotKey* const held = position.step().stateBefore(key);
-            QByteArrayList arguments = position.step().words();
-            arguments.removeIf([&constants](const QByteArray& word) { return !constants.contains(word); });
             const QByteArray write
                 = position.verb + QByteArray::number(int(position.role)) + (held && held->ttlMs < 0 ? "!" : "");
-            const QByteArray command
-                = write + arguments.join(' ') + holdOfPosition(position, holds) + QByteArray::number(int(model.start));
+            const QByteArray command = write + optionsOfStep(position.step()) + holdOfPosition(position, holds)
+                + QByteArray::number(int(model.start));
             const QByteArray inContext = previous + '>' + command;
             const QByteArray byCount = command + '#' + QByteArray::number(position.repeats);
             const bool isRepetition

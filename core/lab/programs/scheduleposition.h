@@ -26,8 +26,8 @@ using SchedulePositions = QList<SchedulePosition>;
 /// Later holds of a run are tested only if they differ from these, or if they are its last.
 inline constexpr int holdsTestedAlike = 6;
 
-/// The distinct commands of the runs on `key`. Equal commands are distinct if they differ in their hold, their constant
-/// arguments, their effect, the preceding command, or in whether the key had a TTL. The undisturbed runs come first,
+/// The distinct commands of the runs on `key`. Equal commands are distinct if they differ in their hold, their options,
+/// their effect, the preceding command, or in whether the key had a TTL. The undisturbed runs come first,
 /// and have acquired the key.
 [[nodiscard]] SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key);
 

@@ -70,8 +70,10 @@ void ScheduleVerdict::judgeFirstAttempt()
         indexIn(rival, refusal.attempt) };
     if (!m_exclusion.stopsWork() && repeatsHoldOfModel(outcome, m_key))
         m_exclusion.noteRepeatedWork();
-    if (!refusal.harm)
+    if (!refusal.harm) {
+        noteRejection(ProgramCheck::RefusedAttempt, outcome);
         return m_checks.pass(ProgramCheck::RefusedAttempt);
+    }
 
     // The other holder's TTL is longer than usual.
     const auto cutsLease = [this](const ProgramStep& step) {
@@ -89,11 +91,7 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
 {
     SchedulePositions failed;
     for (const ScheduleOutcome& outcome : outcomes) {
-        if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(outcome.trace, m_key)) {
-            m_checks.block(checkOfRole(outcome.position.role),
-                rejection->text(outcome.trace, m_context.sandbox.version(), m_context.secrets));
-            continue;
-        }
+        noteRejection(checkOfRole(outcome.position.role), outcome);
 
         // A command that does harm whenever it meets the other holder is blamed in its own run.
         const ScheduleOutcome* const direct = outcome.harm ? directMeetingOf(outcome, outcomes, m_key) : nullptr;
@@ -114,6 +112,17 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
     return failed;
 }
 
+// A script may report the other holder with an error of its own, and a client may fall back to another command.
+void ScheduleVerdict::noteRejection(ProgramCheck check, const ScheduleOutcome& outcome)
+{
+    QList<ProgramRejection> rejections = itemsWhere(ProgramRejection::allOf(outcome.position.model),
+        [&outcome](const ProgramRejection& usual) { return usual.step.shape == outcome.metStep().shape; });
+    if (const ProgramStep last = outcome.trace.stepsOn(m_key).constLast(); isUnsupportedStep(last))
+        rejections.append({ m_key, last });
+    for (const ProgramRejection& rejection : std::as_const(rejections))
+        m_checks.block(check, rejection.text(outcome.trace, m_context.sandbox.version(), m_context.secrets));
+}
+
 bool ScheduleVerdict::worksBetween(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
 {
     if (m_exclusion.stopsWork())
@@ -125,9 +134,7 @@ bool ScheduleVerdict::worksBetween(const ProgramTrace& trace, SteadyTime from, S
 
 bool ScheduleVerdict::mayWorkAfter(const ProgramTrace& trace, SteadyTime time) const
 {
-    ProgramTrace held = longestRun();
-    const ProgramHold hold = ProgramHold::of(held, m_key);
-    held = held.between(hold.acquisition.sentAt(), hold.releasedAt());
+    ProgramTrace held = longestRun().between(m_longest.acquisition.sentAt(), m_longest.releasedAt());
     if (m_exclusion.stopsWork())
         held.lines.clear();
     const QSet<QString> omitted = held.activityBeside(m_key) - m_exclusion.rival().activityBeside(m_key);

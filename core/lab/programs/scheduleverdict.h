@@ -10,11 +10,10 @@ namespace lockscope {
 /// does no work. It then names the check and the cause of each run that broke one. No I/O; one thread.
 class ScheduleVerdict : private KeyUnderTest {
 public:
-    /// `exclusion` has found a lock. `longest` is the fullest hold of any undisturbed run. Both outlive this object.
-    ScheduleVerdict(const KeyUnderTest& key, KeyExclusion& exclusion, const ProgramHold& longest)
+    /// `exclusion` has found a lock, and outlives this object.
+    ScheduleVerdict(const KeyUnderTest& key, KeyExclusion& exclusion)
         : KeyUnderTest(key)
         , m_exclusion(exclusion)
-        , m_longest(longest)
     {
     }
 
@@ -32,6 +31,7 @@ private:
     bool convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
 
     void judgeHarmlessWrite(const ScheduleOutcome& outcome);
+    void noteRejection(ProgramCheck check, const ScheduleOutcome& outcome);
     /// Reports a write that may change any holder's key, and returns whether it is one.
     bool isMarkerWrite(const SchedulePosition& write);
     void noteMarker(ProgramCheck check, bool mayBeLock);
@@ -49,7 +49,7 @@ private:
     void excuse(ProgramCheck check, const ScheduleOutcome& outcome, const QString& explanation);
 
     KeyExclusion& m_exclusion;
-    const ProgramHold& m_longest;
+    const ProgramHold m_longest = longestHold();
     bool m_hasNotedToken = false;
 };
 
