@@ -4,6 +4,7 @@
 #include "assessment/rules/rules.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
+#include "locks/ownholds.h"
 
 #include <algorithm>
 
@@ -62,9 +63,8 @@ Assessment assess(const LockRecord& record, SteadyTime now)
     const SteadyTime asOf = isConfirmed ? now : std::min(now, record.verifiedAt);
     Assessment verdict;
     static_cast<HoldFacts&>(verdict) = holdFactsOf(record, asOf);
-    const bool isJudged = mayHaveProblem(record) && !isUnprovenLock(record);
     if (const std::optional<RuleFinding> first
-        = isJudged ? firstFindingOf({ record, verdict, roleOf(record), asOf }) : std::nullopt) {
+        = mayHaveProblem(record) ? firstFindingOf({ record, verdict, roleOf(record), asOf }) : std::nullopt) {
         verdict.problem = problemKindOf(first->rule);
         verdict.rule = first->rule;
         verdict.severity = first->severity;
@@ -97,11 +97,14 @@ bool mayHaveProblem(const LockRecord& record)
         || (extras.doubts
             && (extras.doubts->isPolled() || extras.doubts->link == HolderLink::Gone || extras.doubts->usualHoldMs > 0))
         || isUnrenewed();
-    return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record));
+    return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record))
+        && !isOwnHold(record);
 }
 
 bool isLongHoldNormal(const LockRecord& record, SteadyTime now)
 {
+    if (isOwnHold(record))
+        return true;
     KnownRole role = roleOf(record);
     // The table asks for every changed lock, and no measurement excuses an ordinary mutex.
     if (role.role == LockRole::Mutex && role.usualHold.count() == 0 && record.hasDeadline())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/diagnosisfeed.h"
 
+#include "base/config/typedbytes.h"
+#include "base/text/shortkey.h"
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
 
@@ -24,7 +26,8 @@ void DiagnosisFeed::configure(WatchOptions& options, TraceScope& scope, const st
         options.matches = { exact };
         break;
     case LockQuery::Kind::Pattern:
-        options.matches = scope.matches = { query->text(), exact };
+        options.matches = scope.matches
+            = { isShortKey(query->text()) ? candidatesOfShortened(query->text()) : query->text(), exact };
         break;
     case LockQuery::Kind::KeyOrName:
         options.namedKey = query->text();
@@ -57,6 +60,7 @@ void DiagnosisFeed::pull()
         return;
     m_period.take(*delta);
     m_journal.take(*delta);
+    m_evictions.take(*delta);
     if (const QueryMatcher* matcher = m_period.matcher())
         m_story.take(*delta, *matcher, EvidenceMoment::of(SystemClock::instance()));
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
@@ -69,6 +73,12 @@ void DiagnosisFeed::onProgress(const TraceReport& report)
     m_period.take(report);
     if (m_period.isSettled(true))
         m_deployment.stopTrace(TraceStop::None);
+}
+
+bool DiagnosisFeed::canEvict() const
+{
+    return std::ranges::any_of(
+        m_period.locks().status().nodes, [](const NodeStatus& node) { return node.errors.canEvict; });
 }
 
 bool DiagnosisFeed::isReachable() const

@@ -4,6 +4,7 @@
 #include "base/async/completion.h"
 #include "deployment/deltamailbox.h"
 #include "deployment/livedeployment.h"
+#include "deployment/undonereleases.h"
 #include "locks/changes/changebacklog.h"
 #include "operations/operationservice.h"
 #include "recording/lockrecorder.h"
@@ -42,7 +43,7 @@ public:
     /// Recognises with these families from now on; they stay until the end of the process.
     void useFamilies(const FamilyRegistry& registry);
     /// Sets WatchOptions::possible, from now on.
-    void showPossible(bool show);
+    void sampleAllPossible(bool all);
     /// What an operator says of a key, from now on; nothing: forget it.
     void say(qint32 database, const QByteArray& key, std::optional<KeyMark> said);
     /// Applies the operators' marks that differ from those in use.
@@ -87,7 +88,9 @@ private:
     void startOperations();
     void mark(qint32 database, const QByteArray& key, const KeyMarks::Entry& entry);
     void updateFamiliesOfOperations();
-    void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
+    [[nodiscard]] qint32 databaseAt(const LockLocation& place) const;
+    void rememberTaken(const AcquireGrant& grant, const LockLocation& place);
+    void forgetTaken(const QByteArray& key, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
     void startMemory();
@@ -147,6 +150,7 @@ private:
     std::shared_ptr<LockRecorder> m_recorder;
     std::shared_ptr<ProblemKeeper> m_problems;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
+    UndoneReleases m_undone;
     std::unique_ptr<HoldLearner> m_learner; // with the watch
     ChangeBacklog m_backlog; // only with WatchOptions::batchesChanges
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "recording/recordedrenewals.h"
 
 #include <QCryptographicHash>
@@ -63,6 +64,8 @@ TokenPrint tokenPrintOf(QByteArrayView token)
         | quint8(hash[3]);
 }
 
+TokenPrint hostPrintOf(const QString& host) { return tokenPrintOf(hostToken(host)); }
+
 QByteArray shownPrint(TokenPrint print)
 {
     QByteArray text(9, '#');
@@ -105,6 +108,7 @@ LockEvent eventOf(const RecordedEvent& event, qint64 atMs)
     replayed.forced = event.forced;
     replayed.unread = event.unread;
     replayed.inGap = event.inGap;
+    replayed.isOfField = event.isOfField;
     return replayed;
 }
 

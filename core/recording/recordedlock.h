@@ -17,6 +17,8 @@ namespace lockscope {
 
 using TokenPrint = quint32;
 [[nodiscard]] TokenPrint tokenPrintOf(QByteArrayView token);
+/// What a recording has instead, if it may keep only the host of a token.
+[[nodiscard]] TokenPrint hostPrintOf(const QString& host);
 /// `#1f2e3d4c`: what stands in a record of the past where the token was.
 [[nodiscard]] QByteArray shownPrint(TokenPrint print);
 /// Nothing where the text is none.
@@ -81,6 +83,7 @@ struct RecordedEvent {
     qint64 leadMs = 0; ///< Acquired and `unread`: how long before the event the hold began
     qint32 heldMs = -1; ///< of the hold that the event ends, as in HoldSummary; -1 if its start or end was not seen
     bool isAmbiguous = false; ///< `heldMs` is an estimate
+    bool isOfField = false; ///< as in LockEvent
 };
 
 /// The event as a watch reported it at `atMs`, without the lock's name and id. Tokens are shownPrint().

@@ -4,7 +4,9 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
+#include "locks/status/possiblelock.h"
 #include "problems/recordedincident.h"
+#include "reports/facts/evictions.h"
 #include "reports/facts/factsheet.h"
 #include "reports/incidentnote.h"
 #include "reports/textreader.h"
@@ -29,6 +31,8 @@ struct Incident {
     QList<FactSheet> facts {}; ///< from factSheetsOf()
     QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
     quint64 nonLocks = 0; ///< see WatchStatus
+    QList<PossibleLock> possibleLocks {}; ///< the likeliest; empty for a query
+    Evictions evictions {}; ///< during the observation
 };
 
 /// Adds what the watch has left out on purpose: other databases, and matching keys that are not locks. Only reports say
@@ -39,10 +43,12 @@ void addOmissions(Incident& incident, const WatchStatus& status);
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.
 [[nodiscard]] QString incidentToText(
     const Incident& incident, bool isFull, int cells = 0, TextReader reader = TextReader::Script);
+/// The first line of incidentToText(), as a script gets it.
+[[nodiscard]] QString incidentFirstLine(const Incident& incident);
 /// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and
-/// otherwise JSON.
+/// otherwise JSON. Its commands are for others (CommandTarget::forOthers()), and only JSON has whole keys.
 [[nodiscard]] QByteArray incidentFileContents(const Incident& incident, const QString& fileName);
 
 } // namespace lockscope

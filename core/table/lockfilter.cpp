@@ -4,7 +4,9 @@
 #include "assessment/holdage.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
+#include "base/text/globpattern.h"
 #include "base/text/letters.h"
+#include "base/text/shortkey.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "table/brieflocks.h"
@@ -105,6 +107,8 @@ LockFilter::Term LockFilter::comparisonTerm(const FilterClause& clause)
 LockFilter::Term LockFilter::keyTerm(const FilterClause& clause)
 {
     const QByteArray typed = clause.value.toUtf8();
+    if (isShortKey(typed))
+        return { .kind = Term::Kind::KeyGlob, .bytes = candidatesOfShortened(typed), .shown = typed };
     if (clause.op == FilterOperator::Exact)
         return { .kind = Term::Kind::KeyExact, .bytes = {}, .exact = ExactPattern(clause.value) };
     if (isShortened(typed))
@@ -142,6 +146,8 @@ LockFilter::Term LockFilter::termOf(const FilterClause& clause)
     using Kind = Term::Kind;
     switch (clause.field) {
     case FilterField::Text:
+        if (isShortKey(clause.value.toUtf8()))
+            return keyTerm(clause);
         if (isGlob(clause.value))
             return { Kind::KeyGlob, patternOfTyped(clause.value.toUtf8()) };
         return textTerm(Kind::Text, clause.value);
@@ -221,6 +227,23 @@ QByteArray LockFilter::requiredKeys() const
     return first == m_terms.end() ? QByteArray() : serverGlobOf(*first);
 }
 
+bool LockFilter::namesKeyOrHolder(const LockRecord& record) const
+{
+    using Kind = Term::Kind;
+    return std::ranges::any_of(m_terms, [&record](const Term& term) {
+        if (term.isExcluded)
+            return false;
+        if (term.kind == Kind::KeyGlob)
+            return !term.shown.isEmpty() || !globLiteralHead(term.bytes).isEmpty();
+        // Free text also matches any part of a key or a token.
+        if (term.kind == Kind::Text)
+            return !term.shown.isEmpty() || term.bytes == record.key.toLower() || term.bytes == record.token.toLower();
+        const bool isOfHolder
+            = term.kind == Kind::Holder || term.kind == Kind::HolderGlob || term.kind == Kind::HolderExact;
+        return term.kind == Kind::KeyExact || (isOfHolder && !globMatchesAll(term.bytes));
+    });
+}
+
 QByteArray LockFilter::serverGlobOf(const Term& term)
 {
     if (term.kind == Term::Kind::KeyExact)
@@ -290,7 +313,7 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
     case Term::Kind::HolderExact:
         return holdsForText(term, record);
     case Term::Kind::KeyGlob:
-        return matchesAnyCase(term.bytes, record.key)
+        return (!isShortKey(term.shown) && matchesAnyCase(term.bytes, record.key))
             || (!term.shown.isEmpty() && isShortenedFrom(term.shown, record.key));
     case Term::Kind::KeyExact:
         return term.exact.matches(record.key);

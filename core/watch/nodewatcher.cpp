@@ -184,6 +184,7 @@ void NodeWatcher::stop()
     m_roleCheck.end();
     m_probed = false;
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_replica.stop();
     m_verifier.stop();
@@ -333,6 +334,7 @@ void NodeWatcher::handleLinkLost(const Error& error)
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer, &m_pulseTimer })
         timer->stop();
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_replica.stop();
     m_verifier.stop();
@@ -457,6 +459,8 @@ void NodeWatcher::markChanges(UniqueFunction<void(Status)> handler)
 
 void NodeWatcher::markReplies(UniqueFunction<void(Status)> handler)
 {
+    if (m_roleCheck.facts().canEvict())
+        m_roleCheck.ask();
     m_connection.send({ "PING" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
         handler(reply ? Status() : fail(reply.error()));
     });
@@ -502,6 +506,7 @@ void NodeWatcher::startPass(bool thorough)
     if (m_gap.wasEverWhole())
         m_roleCheck.ask();
     const bool areReadsHarmless = m_isNoTouchOn || readEffectOf(m_roleCheck.facts()) == ReadEffect::None;
+    m_passMark = m_verifier.dropped().beginScan();
     m_passes.start(m_options.pace, thorough || m_isDeepWanted,
         m_options.deep || m_isDeepWanted || (m_options.isDeepIfHarmless && areReadsHarmless));
     searchFirst();
@@ -512,7 +517,7 @@ void NodeWatcher::startOrPostponePass()
 {
     const SteadyTime scannedAt = m_passes.progress().completedAt.value_or(SteadyTime());
     const auto sinceScan = std::chrono::duration_cast<Milliseconds>(m_clock.now() - scannedAt);
-    const Milliseconds postponement = scanPostponement(m_verifier.triage().takeLeftToScan(), m_keyCount, sinceScan);
+    const Milliseconds postponement = scanPostponement(m_tracker.triage().takeLeftToScan(), m_keyCount, sinceScan);
     const bool isUpToDate = m_gap.isWhole() && hearsEverything() && !m_readError;
     if (!isUpToDate || postponement == 0ms)
         return startPass(!m_gap.isWhole());
@@ -565,7 +570,10 @@ void NodeWatcher::handlePassCompleted()
         m_tracker.reviewAllHolds();
     }
     m_isDeepWanted = false;
-    const quint64 deferred = m_verifier.triage().dropped();
+    m_verifier.dropped().forgetExcessBefore(m_passMark);
+    if (isScanningOnReplica())
+        m_verifier.dropped().forgetBefore(m_passMark); // such a pass skips no key
+    const quint64 deferred = m_verifier.dropped().total();
     if (m_options.follow)
         m_passes.backfill(std::exchange(m_deferredBefore, deferred) != deferred || !hearsEverything());
     m_roleCheck.notePass();
@@ -635,8 +643,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
     status.identity = observedServer(facts);
-    status.errors
-        = { facts.uptimeSeconds, facts.errorReplies, facts.scripts + facts.evictedScripts, facts.evictedKeys };
+    status.errors = m_roleCheck.errorCounts();
     status.clockOffset = m_verifier.queue().serverClock().offset();
     status.roundTrip = m_roundTrip;
     status.fingerprints = m_served.fingerprints;
@@ -646,7 +653,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.clientEvidence = m_verifier.clientEvidence();
     status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
-    status.possible = m_tracker.possible().count();
+    status.possible = m_tracker.possibleCount();
     status.nonLocks = m_tracker.nonLocks().count();
     status.possibleSample = m_tracker.possibleSample();
     if (m_options.holds)
@@ -655,6 +662,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.unreadQueues = m_jobQueues.unreadQueues();
     status.partlyReadQueues = m_jobQueues.partlyReadQueues();
     status.unreadable = m_tracker.unreadable().count();
+    status.hasUnreadableLock = m_tracker.hasUnreadableLock();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();
     status.refusal = m_tracker.refusal();
@@ -668,7 +676,8 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     }
     status.eventsTotal = m_eventsTotal;
     status.eventsMerged = m_verifier.queue().merged();
-    status.eventsDeferred = m_verifier.triage().dropped();
+    status.eventsDeferred = m_verifier.dropped().total();
+    status.hasDroppedChanges = m_verifier.dropped().mayHideLocks();
     status.pollInterval
         = status.listening == ListenMode::Polling ? passInterval() + m_passes.lastDuration() : Milliseconds(0);
 }
@@ -765,6 +774,7 @@ void NodeWatcher::recoverFromStall()
     m_probed = m_isSilent = m_awaitsLossCheck = false;
     m_roleCheck.end();
     m_passes.abort();
+    m_catchUp.stop();
     m_search.stop();
     m_feed.stop();
     probe();
@@ -779,7 +789,9 @@ void NodeWatcher::pulse()
     }
     m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
+    m_feed.takeFacts(m_roleCheck.facts());
     noteSilence();
+    followDroppedChanges();
     if (std::ranges::any_of(m_roleCheck.facts().troubles, preventsRenewals))
         m_tracker.noteInterruption();
     m_connection.send({ "DBSIZE" }, [this, sentAt = m_pulsedAt](const Result<ReplyView>& reply) {
@@ -797,7 +809,10 @@ void NodeWatcher::pulse()
     const bool isCheck = ++m_pulses % pulsesPerCheck == 0;
     // The answer names all databases. They take turns: what one of them is told of the server is told for all.
     const bool isOurTurn = isCheck && (m_pulses / pulsesPerCheck + m_connection.spec().database) % m_rarity == 0;
-    if (isOurTurn)
+    // A diagnosis reports the evictions between its start and its end, so their count must be recent.
+    const bool countsEvictions
+        = m_roleCheck.facts().canEvict() && (m_pulses + m_connection.spec().database) % m_rarity == 0;
+    if (isOurTurn || countsEvictions)
         m_roleCheck.ask();
     m_verifier.lossCheck().pulse(isOurTurn && m_tracker.store().size() > 0);
     if (isCheck) {
@@ -807,6 +822,21 @@ void NodeWatcher::pulse()
     } else if (!m_verifier.queue().serverClock().isPrecise()) {
         readClock();
     }
+}
+
+void NodeWatcher::followDroppedChanges()
+{
+    const bool hasDropped = m_verifier.dropped().mayHideLocks();
+    if (std::exchange(m_hadDroppedChanges, hasDropped) != hasDropped)
+        Q_EMIT statusChanged();
+
+    const auto keys = quint64(std::max<qint64>(m_keyCount, 0));
+    if (!m_probed || !m_catchUp.takeTurn(keys))
+        return;
+    if (!isScanningOnReplica())
+        m_catchUp.start(m_options.pace, keys);
+    else if (m_gap.isWhole() && !m_passes.isRunning())
+        startPass(false); // the operator wants no SCAN on the master
 }
 
 void NodeWatcher::readFingerprints()

@@ -47,6 +47,13 @@
             <numerusform>%1; %n more locks are affected</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n alert rules have errors and are not evaluated: %1</source>
+        <translation>
+            <numerusform>%n alert rule has an error and is not evaluated: %1</numerusform>
+            <numerusform>%n alert rules have errors and are not evaluated: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AnswerLine</name>
@@ -246,6 +253,27 @@
             <numerusform>%n attempts were refused within %1, and the lock was never released.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The server evicted %n keys during the diagnosis.</source>
+        <translation>
+            <numerusform>The server evicted %n key during the diagnosis.</numerusform>
+            <numerusform>The server evicted %n keys during the diagnosis.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n known locks vanished.</source>
+        <translation>
+            <numerusform>%n known lock vanished.</numerusform>
+            <numerusform>%n known locks vanished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other holds ended by a release or an eviction.</source>
+        <translation>
+            <numerusform>%n other hold ended by a release or an eviction.</numerusform>
+            <numerusform>%n other holds ended by a release or an eviction.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditWindow</name>
@@ -396,13 +424,6 @@
         <translation>
             <numerusform>left out: %n matching key that may not be a lock (use --possible to include it)</numerusform>
             <numerusform>left out: %n matching keys that may not be locks (use --possible to include them)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
-        <translation>
-            <numerusform>left out: %n matching possible lock whose value looks like data (%1). --possible does not include such keys. To release it, pass its KEY with --any-token</numerusform>
-            <numerusform>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -638,6 +659,13 @@
             <numerusform>warning: %n locks are skipped. %1 To restore such a lock, name its entry without --batch.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>left out: %n matching possible locks that are probably data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
+        <translation>
+            <numerusform>left out: %n matching possible lock that is probably data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</numerusform>
+            <numerusform>left out: %n matching possible locks that are probably data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -763,6 +791,13 @@
         <translation>
             <numerusform>%n more connection is also slow.</numerusform>
             <numerusform>%n more connections are also slow.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old. Click Diagnose to see the current clients.</source>
+        <translation>
+            <numerusform>This table is %n minute old. Click Diagnose to see the current clients.</numerusform>
+            <numerusform>This table is %n minutes old. Click Diagnose to see the current clients.</numerusform>
         </translation>
     </message>
 </context>
@@ -929,6 +964,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::ErrorText</name>
+    <message numerus="yes">
+        <source>the lock changed hands at least %n times during the wait, but other clients were faster; try again, or stop the clients that wait for the lock</source>
+        <translation>
+            <numerusform>the lock changed hands at least %n time during the wait, but other clients were faster; try again, or stop the clients that wait for the lock</numerusform>
+            <numerusform>the lock changed hands at least %n times during the wait, but other clients were faster; try again, or stop the clients that wait for the lock</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Facts</name>
     <message numerus="yes">
         <source>%n bytes</source>
@@ -942,6 +987,13 @@
         <translation>
             <numerusform>%n element</numerusform>
             <numerusform>%n elements</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n commands failed with %1</source>
+        <translation>
+            <numerusform>%n command failed with %1</numerusform>
+            <numerusform>%n commands failed with %1</numerusform>
         </translation>
     </message>
 </context>
@@ -996,21 +1048,6 @@
         <translation>
             <numerusform>%Ln lock</numerusform>
             <numerusform>%Ln locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln rows</source>
-        <translation>
-            <numerusform>%1 of %Ln row</numerusform>
-            <numerusform>%1 of %Ln rows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln possible locks</source>
-        <comment>keys</comment>
-        <translation>
-            <numerusform>%Ln possible lock</numerusform>
-            <numerusform>%Ln possible locks</numerusform>
         </translation>
     </message>
 </context>
@@ -1363,6 +1400,25 @@
     </message>
 </context>
 <context>
+    <name>lockscope::PossibleSection</name>
+    <message numerus="yes">
+        <source>%Ln possible locks</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>%Ln possible lock</numerusform>
+            <numerusform>%Ln possible locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln shown</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>%Ln shown</numerusform>
+            <numerusform>%Ln shown</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ReleaseHeading</name>
     <message numerus="yes">
         <source>%Ln locks have a new holder and are skipped</source>
@@ -1427,6 +1483,13 @@
         <translation>
             <numerusform>%n lock was skipped because its age could not be verified (%1): %2</numerusform>
             <numerusform>%n locks were skipped because their age could not be verified (%1): %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look the same: %1. To include such keys, add --possible, or select them by a pattern with a literal start, by key or by holder</source>
+        <translation>
+            <numerusform>%n key was skipped because only a random value and a TTL suggest a lock, and sessions look the same: %1. To include such keys, add --possible, or select them by a pattern with a literal start, by key or by holder</numerusform>
+            <numerusform>%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look the same: %1. To include such keys, add --possible, or select them by a pattern with a literal start, by key or by holder</numerusform>
         </translation>
     </message>
 </context>
@@ -1695,6 +1758,23 @@
         <translation>
             <numerusform>%Ln key is no longer treated as a lock. To undo this, choose Mark as › Remove mark.</numerusform>
             <numerusform>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Timeline</name>
+    <message numerus="yes">
+        <source>at least %n locks like %1</source>
+        <translation>
+            <numerusform>at least %n lock like %1</numerusform>
+            <numerusform>at least %n locks like %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks, including %1</source>
+        <translation>
+            <numerusform>%n lock, including %1</numerusform>
+            <numerusform>%n locks, including %1</numerusform>
         </translation>
     </message>
 </context>

@@ -18,6 +18,8 @@ namespace lockscope {
 [[nodiscard]] inline CommandTarget adviceTarget(const SessionTrace& trace, CommandTarget target = {})
 {
     target.isTraceRefused = isTraceRefused(trace);
+    target.isOnScreen = true;
+    target.setRecentDiagnoses(trace.completeDiagnoses(), steadyNow());
     return target;
 }
 

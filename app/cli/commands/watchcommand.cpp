@@ -8,17 +8,20 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/eventfilter.h"
 #include "cli/options/commandtarget.h"
+#include "cli/session/lowmemorynote.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/tui/lockboard.h"
 #include "cli/tui/pastplayer.h"
 #include "locks/changes/lockmirror.h"
+#include "locks/status/coverage.h"
 #include "locks/status/omissiontext.h"
 #include "locks/status/scantext.h"
 #include "recording/replay.h"
 #include "reports/lockjson.h"
 #include "table/filterremarks.h"
+#include "table/secretpossible.h"
 
 #include <QSet>
 #include <QTimer>
@@ -150,9 +153,11 @@ private:
     bool m_wasReady = false;
     bool m_wasSilent = false;
     std::optional<ListenMode> m_saidListening;
+    LowMemoryNote m_lowMemory;
     QString m_saidScan;
     QStringList m_saidOmissions;
     bool m_saidSampling = false;
+    bool m_saidDropping = false;
     quint64 m_leftOut = 0; ///< events that were not written
     QSet<QString> m_saidTroubles;
     QSet<QString> m_saidRefusals; ///< during the current outage
@@ -245,6 +250,10 @@ void Watch::pull()
     const std::optional<LockFilter>& filter = m_wishes.choice.filter;
     if (!m_onScreen && filter)
         delta->events = fittingEvents(*delta, m_mirror, *filter, SystemClock::instance().now());
+    if (m_session.invocation().deployment.watch.possible) {
+        hidePossibleSecrets(delta->changed);
+        hidePossibleSecrets(delta->events);
+    }
     if (!m_onScreen)
         writeEvents(*delta);
     if (!m_onScreen && m_wishes.printsActions) {
@@ -274,10 +283,12 @@ void Watch::look(const WatchStatus& status)
     lookAtScan(status);
     lookAtOmissions(status);
     lookAtTroubles(status);
+    if (const QString note = m_lowMemory.take(status); !note.isEmpty() && !m_onScreen)
+        m_session.complain(note);
     // Until a pass begins, and after a lost connection until the gap is closed, another way may still be tried.
     const bool isSettled = status.completeness.pass > 0 && status.link == LinkState::Ready && !status.gapOpen
         && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling);
-    if (!isSettled || m_saidListening == status.listening)
+    if (!isSettled || status.unsafeBufferBytes || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;
     if (!m_onScreen)
@@ -336,6 +347,8 @@ void Watch::lookAtOmissions(const WatchStatus& status)
         return;
     if (status.sampledOut > 0 && !std::exchange(m_saidSampling, true))
         m_session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(status)));
+    if (status.hasDroppedChanges && !std::exchange(m_saidDropping, true))
+        m_session.note(droppedChangesSpot().message);
     const QStringList omissions = omissionTexts(status, m_session.invocation().deployment.specs.first().user);
     if (omissions == m_saidOmissions)
         return;

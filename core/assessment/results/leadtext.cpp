@@ -5,12 +5,14 @@
 #include "assessment/advice/faultyholds.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/pooledkeys.h"
 #include "assessment/problemtext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "locks/status/possiblelock.h"
 
 #include <QCoreApplication>
 
@@ -109,7 +111,7 @@ LeadText unservedLeadText(const Lead& lead)
                       "with the length of a hold.") };
 }
 
-LeadText unbalancedLeadText(const Lead& lead)
+LeadText unbalancedLeadText(const Lead& lead, bool wasJustDiagnosed)
 {
     if (lead.cause == LeadCause::StrayReleases) {
         return { {}, LeadWords::tr("%n releases found the lock already free.", nullptr, pluralCount(lead.count)),
@@ -141,8 +143,9 @@ LeadText unbalancedLeadText(const Lead& lead)
                   .arg(displayText(lead.errorCode));
     return { {}, facts,
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
-        lead.holdFault != HoldFault::None
-            ? holdFaultAdvice(lead.holdFault)
+        lead.holdFault != HoldFault::None ? holdFaultAdvice(lead.holdFault)
+            : wasJustDiagnosed
+            ? LeadWords::tr("Check whether the work outlasts the TTL.")
             : LeadWords::tr("Check whether the work outlasts the TTL. A longer diagnosis may show that.") };
 }
 
@@ -193,8 +196,10 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
                  .arg(age);
+    if (lead.isOfCrowd)
+        facts += LeadWords::tr("More than %1 keys have similar names.").arg(mostSimilarKeys);
     if (!lead.isAgeProven)
-        facts += LeadWords::tr("That time is unproven.");
+        facts += LeadWords::tr("The hold may be younger, because its start was not observed.");
     if (!lead.name.isEmpty())
         facts += LeadWords::tr("Name: %1.").arg(lead.name);
     if (lead.total > 0)
@@ -283,7 +288,7 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
             return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     }
-    if (!isDecidedByLaterHolds(cause))
+    if (!isDecidedByLaterHolds(cause) || target.hasJustDiagnosed(group.keys.first()))
         return {};
     // The next hold of the group may have another key.
     const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
@@ -329,13 +334,16 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         return commonStopText(lead);
     using enum LeadCause;
     const LeadCause cause = lead.lead.cause;
+    const bool wasJustDiagnosed = target.hasJustDiagnosed(lead.keys.value(0));
     LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
         : cause <= GaveUp                 ? unservedLeadText(lead.lead)
-        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
+        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead, wasJustDiagnosed)
         : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
                                           : openHoldLeadText(lead.lead, lead.keys.value(0));
+    if (wasJustDiagnosed && cause == RefusingHold)
+        text.decision = LeadWords::tr("Check whether the holder is running and making progress.");
     if (lead.lead.diagnosedMs > 0)
         text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(wallSecondText(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())
@@ -343,7 +351,8 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());
     // The pattern is a key if the watch saw only that one, but job records and memory can add other keys to the lead.
     const QByteArray& group = lead.keys.size() > 1 && !lead.glob.isEmpty() ? lead.glob : lead.pattern;
-    text.subject = displayText(isOneKey ? lead.keys.first() : group);
+    const QByteArray pool = cause == Expiries ? sharedPoolOf(lead.keys) : QByteArray();
+    text.subject = displayText(!pool.isEmpty() ? pool : isOneKey ? lead.keys.first() : group);
     if (lead.database != 0)
         text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
     text.command = leadCommand(lead, target);

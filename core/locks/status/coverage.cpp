@@ -19,7 +19,7 @@ namespace {
 constexpr std::array blindSpotNames { "not_assessed", "unreachable_node", "partial_deployment", "replica", "failover",
     "slot_move", "scan_unfinished", "gap", "unreadable_keys", "sampled_keys", "long_keys", "databases_left_out",
     "unknown_ages", "unparsed_input", "stalled_consumer", "trace_not_run", "trace_stopped", "not_recorded",
-    "not_checked", "waiters_unseen" };
+    "not_checked", "waiters_unseen", "dropped_changes" };
 static_assert(blindSpotNames.size() == BlindSpot::kindCount);
 
 void addUnreachableNodes(Coverage& coverage, const WatchStatus& status)
@@ -125,9 +125,10 @@ void Coverage::add(const BlindSpot& spot)
     const auto known = std::ranges::find_if(
         m_spots, [&spot](const BlindSpot& other) { return other.kind == spot.kind && other.message == spot.message; });
     if (known == m_spots.end())
-        m_spots.append(spot);
-    else
-        known->couldChangeAnswer = known->couldChangeAnswer || spot.couldChangeAnswer;
+        return m_spots.append(spot);
+
+    known->couldChangeAnswer = known->couldChangeAnswer || spot.couldChangeAnswer;
+    known->hidesLock = known->hidesLock || spot.hidesLock;
 }
 
 void Coverage::merge(const Coverage& other)
@@ -175,7 +176,7 @@ Coverage coverageOf(const WatchStatus& status)
     if ((!status.completeness.complete || status.gapOpen) && coverage.isComplete())
         coverage.add(unfinishedScanSpot(status));
     if (status.unreadable > 0)
-        coverage.add(unreadableKeysSpot(status.unreadable));
+        coverage.add(unreadableKeysSpot(status.unreadable, status.hasUnreadableLock));
     if (!status.databasesLeftOut.isEmpty())
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
             QCoreApplication::translate("lockscope::Coverage", "%n non-empty databases were not scanned", nullptr,
@@ -184,6 +185,8 @@ Coverage coverageOf(const WatchStatus& status)
         coverage.add({ BlindSpot::Kind::NotChecked,
             QCoreApplication::translate(
                 "lockscope::Coverage", "too many locks are contended to keep the waiters of all of them") });
+    if (status.hasDroppedChanges)
+        coverage.add(droppedChangesSpot());
     if (status.sampledOut > 0)
         coverage.add(sampledKeysSpot(status.sampledOut));
     return coverage;
@@ -222,11 +225,20 @@ BlindSpot sampledKeysSpot(quint64 keys)
         false };
 }
 
-BlindSpot unreadableKeysSpot(quint64 keys)
+BlindSpot droppedChangesSpot()
+{
+    return { BlindSpot::Kind::DroppedChanges,
+        QCoreApplication::translate(
+            "lockscope::Coverage", "keys changed too fast to be read, so locks without lock-like names may be missing"),
+        false };
+}
+
+BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock)
 {
     return { BlindSpot::Kind::UnreadableKeys,
-        QCoreApplication::translate("lockscope::Coverage", "%n keys could not be read; some of them may be locks",
-            nullptr, pluralCount(keys)) };
+        QCoreApplication::translate(
+            "lockscope::Coverage", "%n keys could not be read; some of them may be locks", nullptr, pluralCount(keys)),
+        true, hidesLock };
 }
 
 BlindSpot unreachableNodeSpot(const QString& node)

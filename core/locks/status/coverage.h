@@ -34,14 +34,16 @@ struct BlindSpot {
         NotRecorded, ///< the recording does not include that period or those locks
         NotChecked, ///< a check could not get the facts that it needs
         WaitersUnseen, ///< no client that polls a lock could be detected
+        DroppedChanges, ///< keys changed faster than the watch may read them
     };
-    static constexpr int kindCount = int(Kind::WaitersUnseen) + 1;
+    static constexpr int kindCount = int(Kind::DroppedChanges) + 1;
 
     Kind kind = Kind::NotAssessed;
     QString message; ///< translated; one sentence without a final period
     /// False for a limit that is only disclosed, such as sampled cache keys. If true, the result is incomplete, and
     /// the message is printed even with `--quiet`.
     bool couldChangeAnswer = true;
+    bool hidesLock = false; ///< UnreadableKeys: one of the keys counts as a lock; not stored
 
     friend bool operator==(const BlindSpot&, const BlindSpot&) = default;
 };
@@ -92,7 +94,8 @@ void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);
 
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);
-[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys);
+[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock = false);
+[[nodiscard]] BlindSpot droppedChangesSpot();
 [[nodiscard]] BlindSpot unreachableNodeSpot(const QString& node);
 
 } // namespace lockscope

@@ -64,11 +64,17 @@ struct AcquireRequest {
     LibraryCheck check = LibraryCheck::None;
     std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
     bool isQuiet = false; ///< see OwnLockWish::isQuiet
+    bool isAttended = false; ///< an operator watches the hold in this process; see locks/ownholds.h
 };
 /// When a hold expires on its server, as far as the round trip of its last write allows to tell.
 struct DeadlineRange {
     SteadyTime earliest {};
     SteadyTime latest {};
+};
+/// The audit entry for a release or an extension of a hold that Lockscope did not acquire.
+struct ForeignHoldEntry {
+    qint64 auditId = 0; ///< 0: the log could not be written
+    QString noWayBack {}; ///< why `restore` cannot undo the change, translated; empty if it can
 };
 struct AcquireGrant {
     QByteArray key;
@@ -80,6 +86,7 @@ struct AcquireGrant {
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs
     LockLocation place {};
     QString caution {}; ///< translated: how this lock may harm a library's clients; usually empty
+    std::optional<ForeignHoldEntry> foreign {}; ///< of an extension; no value for a hold of Lockscope's
 
     [[nodiscard]] DeadlineRange deadline() const;
 };
@@ -92,6 +99,10 @@ struct ExtendRequest {
     std::optional<QString> audit {}; ///< as in AcquireRequest
     /// An automatic renewal, which does not wait for the check for a failover. OwnLease repeats it on a new master.
     bool isRenewal = false;
+    bool mayBeForeign = false; ///< the token may be an application's: such a hold is audited, even without `audit`
+    bool refusesForeignHold = false; ///< with `mayBeForeign`: such a hold causes the error NotArmed instead
+    /// Engine thread only. No such hold was found, so one that has begun since is left alone.
+    bool sparesForeignHold = false;
 };
 struct ReleaseRequest {
     QByteArray key;
@@ -99,8 +110,10 @@ struct ReleaseRequest {
     LockLocation place {};
     std::optional<QString> audit {}; ///< as in AcquireRequest
     /// The token may be an application's: read the lock, and release it as its library does, except on a quorum. A
-    /// hold that Lockscope cannot have acquired is audited with its value, even without `audit`.
+    /// hold that Lockscope did not acquire is audited with its value, even without `audit`.
     bool asItsLibrary = false;
+    bool refusesForeignHold = false; ///< with `asItsLibrary`: such a hold causes the error NotArmed instead
+    bool isTakenToken = false; ///< engine thread only: Lockscope has acquired the key with this token of the user's
     /// With `asItsLibrary`: the caller audits the release of such a hold. Otherwise, that hold is left alone.
     bool mayEndForeignHold = false;
     /// Set to clean up a lock that this process has acquired: the release is retried until then. If the lock may
@@ -112,9 +125,8 @@ struct ReleaseRequest {
     std::shared_ptr<QList<NodeAnswer>> votes {};
 };
 struct ReleaseReceipt {
-    bool wasForeign = false; ///< Lockscope cannot have acquired the hold
+    std::optional<ForeignHoldEntry> foreign {}; ///< no value for a hold of Lockscope's
     qint64 auditId = 0; ///< 0: no entry was needed, or the log could not be written
-    QString noWayBack {}; ///< `wasForeign`: why `restore` cannot undo the release, translated; empty if it can
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs; empty if not known
 };
 /// Identifies the detection of writes to one key, which lasts as long as a copy of the ticket exists.
@@ -212,6 +224,7 @@ struct ForceReleaseTarget {
     bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
     QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
     QByteArrayList tokenParts {}; ///< holdPartsOf() the token: a value with these parts is the same hold
+    bool mayBeData = false; ///< Release: refused if the value is too large to save, even with `evenIfLost`
 
     /// Whether `token` is the expected one, or a renewal of it.
     [[nodiscard]] bool expects(const QByteArray& token) const;
@@ -307,7 +320,6 @@ struct LockInspection {
     QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
     OwnerFieldsByToken ownerFields {}; ///< LockFamily::ownerFields()
     bool isMarked = false; ///< the operator has marked the key as a lock
-    bool restsOnlyOnScript = false; ///< `doubt` is onlyScriptDoubt
     bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
     bool keepsIdleTime = false; ///< Lockscope's reads do not reset `idleSeconds` on this server
     QHash<QByteArray, qint64> holderLeasesMs {}; ///< by token: the TTL of LockFamily::holderLeaseKey(); 0: expired

@@ -30,6 +30,18 @@ struct RestoreText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Restore)
 };
 
+QString publicFingerprintOf(const RestoreResult& result)
+{
+    return result.mayBeSecret ? QString() : result.tokenFingerprint;
+}
+
+/// The log has no fingerprint of a short number, but it has the value.
+QString savedTokenFingerprint(const AuditEntry& entry)
+{
+    const QByteArray token = savedTokenOf(entry);
+    return token.isEmpty() ? QString() : tokenFingerprint(token);
+}
+
 /// The audit log has only the fingerprint of the token that a restore writes.
 std::optional<QByteArray> tokenWithFingerprint(const LockInspection& seen, const QString& fingerprint)
 {
@@ -63,6 +75,15 @@ bool mayHaveRemovedSavedValue(const AuditNodeResult& node)
 {
     const bool mayHaveRun = node.outcome == "released" || node.outcome == "done" || node.outcome == "outcome_unknown";
     return mayHaveRun && !node.error.endsWith(unsavedValueNote);
+}
+
+Error laterHolderRefusal(const QString& caution, qint64 entry)
+{
+    const QString wayOn = textForProgram(
+        RestoreText::tr("To restore the lock anyway, run restore %1 in a terminal, without --yes and --batch, and type "
+                        "the confirmation."),
+        RestoreText::tr("To restore the lock anyway, select entry %1 in the audit log, and type the confirmation."));
+    return makeError(ErrorKind::Usage, caution + u' ' + wayOn.arg(entry));
 }
 
 } // namespace
@@ -130,6 +151,8 @@ void RestoreTask::start()
     m_result.isOneHolder = m_holder.has_value();
     m_result.isTtlChange = m_ttlChange.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
+    if (m_result.tokenFingerprint.isEmpty())
+        m_result.tokenFingerprint = savedTokenFingerprint(entry);
     const AuditEntry published = withoutSecretFingerprints(entry);
     m_result.mayBeSecret = published.tokenFingerprint.isEmpty() && published.outcomeFingerprint.isEmpty();
     m_result.server = m_target.here.server;
@@ -181,10 +204,6 @@ void RestoreTask::onCompared(bool isOurs)
 
 void RestoreTask::findLaterHolders()
 {
-    // RestoreBatch keeps the holders that its check has found, so that each part need not read the recordings again.
-    if (m_request.batch != 0 && !m_request.planOnly)
-        return takeLaterHolders({});
-
     m_steps.findLaterHolders(m_old.entry, [self = QPointer(this)](const LaterHolders& observed) {
         if (!self)
             return;
@@ -386,6 +405,10 @@ void RestoreTask::onLook()
         return finish(fail(notReached()));
     if (m_result.outcome == RestoreOutcome::Possible && m_result.ttlMs == 0)
         m_result.outcome = RestoreOutcome::Expired;
+    if (m_result.outcome == RestoreOutcome::Possible && m_result.hasLaterHolder && !m_request.despiteLaterHolder) {
+        m_result.outcome = RestoreOutcome::Refused;
+        m_result.error = laterHolderRefusal(m_laterHolderCaution, m_old.entry.id);
+    }
     if (m_result.outcome == RestoreOutcome::Possible && !m_request.planOnly)
         return record(m_result.ttlMs);
     m_result.nodes.clear();
@@ -408,7 +431,7 @@ void RestoreTask::record(qint64 ttlMs)
     intent.action = auditaction::restore;
     intent.family = entry.family.toUtf8();
     intent.key = entry.key;
-    intent.tokenFingerprint = m_result.tokenFingerprint;
+    intent.tokenFingerprint = publicFingerprintOf(m_result);
     intent.reason = reason();
     intent.ticket = entry.ticket;
     intent.type = entry.type.toUtf8();
@@ -438,7 +461,8 @@ void RestoreTask::claim(qint64 intentId)
                                      RestoreText::tr("entry %1 is already being restored by entry %2")
                                          .arg(old->entry.id)
                                          .arg(old->restoreSentBy));
-        self->m_steps.recordEnding({ { intentId, "not_sent", self->m_result.tokenFingerprint, errorMessage(error) } },
+        self->m_steps.recordEnding(
+            { { intentId, "not_sent", publicFingerprintOf(self->m_result), errorMessage(error) } },
             [self, error](const Status& /*written*/) {
                 if (self)
                     self->finish(fail(error));
@@ -534,7 +558,7 @@ Announcement RestoreTask::announcement() const
     message.reason = reason();
     message.ticket = m_old.entry.ticket;
     if (m_result.outcome == RestoreOutcome::Restored)
-        message.locks = { { m_result.key, m_result.mayBeSecret ? QString() : m_result.tokenFingerprint } };
+        message.locks = { { m_result.key, publicFingerprintOf(m_result) } };
     return message;
 }
 
@@ -555,7 +579,7 @@ void RestoreTask::complete()
     outcome.intentId = m_result.restoreId;
     const QLatin1StringView name = restoreOutcomeName(m_result.outcome);
     outcome.outcome = QByteArray(name.data(), name.size());
-    outcome.tokenFingerprint = m_result.tokenFingerprint;
+    outcome.tokenFingerprint = publicFingerprintOf(m_result);
     outcome.error = m_result.error ? errorMessage(*m_result.error) : QString();
     // What one server says is the result itself.
     if (m_result.nodes.size() == 1)

@@ -68,6 +68,8 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type, qint64 timeUs)
     const TokenScope scope = tokenScopeOf(traceBytes(token), type);
     facts.isDistinct = scope != TokenScope::Shared;
     facts.isUnique = identifiesHold(scope);
+    facts.isSecond
+        = scope == TokenScope::Holder && facts.owner == 0 && valueSenseOf(traceBytes(token)).kind == ValueKind::Time;
 
     const bool mayBeRewritten = type == KeyType::String && timeUs > 0 && shape != TokenShape::Hex;
     if (const QByteArrayList parts
@@ -84,13 +86,14 @@ void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view
     if (std::exchange(peer.process, process) == process || process == 0)
         return;
 
-    if (!PublicToken(FamilyId::None, traceBytes(key).toByteArray(), traceBytes(token).toByteArray()))
+    const PublicToken published(FamilyId::None, traceBytes(key).toByteArray(), traceBytes(token).toByteArray());
+    if (!published)
         return;
 
     const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;
-    const QString name = named
-        ? ownerText({ { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } })
-        : uuidProcessOf(traceBytes(token));
+    const QString name = named ? ownerText(published.allowed(
+                             { { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } }))
+                               : uuidProcessOf(traceBytes(token));
     peer.hasSeveralProcesses = peer.hasSeveralProcesses || (!peer.processName.isEmpty() && peer.processName != name);
     peer.processName = name;
 }

@@ -3,12 +3,14 @@
 
 #include "assessment/assessment.h"
 #include "base/heap.h"
+#include "families/heuristics/plainfamily.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
 #include "families/model/valuekind.h"
 #include "families/publictoken.h"
 #include "families/separatelocks.h"
+#include "watch/state/endedfields.h"
 #include "watch/state/lockannotations.h"
 
 #include <algorithm>
@@ -131,8 +133,9 @@ void takeMatch(LockRecord& record, const FamilyMatch& match)
 LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books)
     : m_clock(clock)
     , m_options(std::move(options))
-    , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
-                       m_options.marks, m_options.registry, m_options.namedKey, m_options.holds },
+    , m_classifier(
+          { m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines, m_options.marks,
+              m_options.registry, m_options.namedKey, m_options.holds, m_options.samplesAllPossible },
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
@@ -212,7 +215,7 @@ void LockTracker::completePass()
 {
     m_passes.complete();
     m_classifier.endScan(m_store, [this](const LockStore::Slot& slot) { return owns(slot); });
-    m_unreadable.keys().endPass();
+    m_unreadable.endPass();
 }
 
 std::vector<QByteArray> LockTracker::takePostponed()
@@ -232,10 +235,12 @@ void LockTracker::setRegistry(const FamilyRegistry& registry)
     examineAllAnew();
 }
 
-void LockTracker::showPossible(bool show)
+bool LockTracker::sampleAllPossible(bool all)
 {
-    if (m_classifier.showPossible(show))
+    const bool lacksKeys = m_classifier.sampleAllPossible(all);
+    if (lacksKeys)
         examineAllAnew();
+    return lacksKeys;
 }
 
 void LockTracker::useMarks(const KeyMarks& marks, const QByteArray& key)
@@ -267,7 +272,7 @@ void LockTracker::examineAllAnew()
 
 void LockTracker::confirmCounted(QByteArrayView key)
 {
-    m_classifier.possible().confirm(key);
+    m_classifier.confirmPossible(key);
     m_classifier.nonLocks().confirm(key);
     m_unreadable.keys().confirm(key);
 }
@@ -315,6 +320,11 @@ void LockTracker::applyEndedHold(const KeyReading& reading, const ChangeHints& h
         remove(*added, { LockEventKind::Released, false }, { reading.receivedAt, true }, eventSourceOf(hints));
 }
 
+bool LockTracker::isLockByName(QByteArrayView key) const
+{
+    return hasLockLikeName(key) || isMarked(key) || registry().isDeclaredName(key);
+}
+
 bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
     LockStore::Slot* slot = m_store.find(m_place.database, reading.sample.key);
@@ -325,7 +335,7 @@ bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hin
     }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
-    m_unreadable.note(reading, hints);
+    m_unreadable.note(reading, hints, [&] { return slot || isLockByName(reading.sample.key); });
     if (reading.outcome != KeyReading::Outcome::Present) {
         m_classifier.countPossible(reading.sample.key, Verdict::None);
         if (reading.outcome == KeyReading::Outcome::OtherType)
@@ -480,6 +490,7 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look, const std:
     record.extras.set(&LockExtras::job, look.reading.job);
     record.extras.set(&LockExtras::owner, publicOwnerText(record, hints));
     record.renewals = 0;
+    record.mayHideHandovers = false;
 
     record.firstSeen = earlier ? earlier->firstSeen : look.reading.receivedAt;
     const qint64 firstSeenMs
@@ -632,9 +643,29 @@ void LockTracker::reportHandovers(
     }
 }
 
+/// Returns the tokens of `handedOver` whose previous hold has not expired, and so has no event yet.
+/// `isLockEnding`: another event reports the ending of the record's own field.
+QByteArrayList LockTracker::reportEndedFields(
+    const LockStore::Slot& slot, const LockLook& look, QByteArrayList handedOver, bool isLockEnding)
+{
+    if (slot.record().type != KeyType::Hash || !slot.record().extras->holders)
+        return handedOver;
+
+    const SteadyTime readAt = look.reading.receivedAt;
+    for (const EndedField& field : endedFieldsOf(slot, withoutHolders(look.lock, handedOver), readAt)) {
+        const QByteArray& token = field.hold.token;
+        const bool isHandover = field.ending.kind != LockEventKind::Expired && handedOver.contains(token);
+        if (isHandover || (isLockEnding && token == slot.record().token))
+            continue;
+        handedOver.removeOne(token);
+        m_events.addFieldEnding(field.hold, field.ending, readAt, eventSourceOf(look.hints));
+    }
+    return handedOver;
+}
+
 void LockTracker::noteHashLock(QByteArrayView key, FamilyId family)
 {
-    m_watched.events->noteMissed(2 * quint64(nameForms().noteHashLock(key, family)));
+    m_watched.events->noteMissed(2 * quint64(m_triage.noteHashLock(key, family)));
 }
 
 void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
@@ -649,6 +680,7 @@ void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
 
 void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver)
 {
+    const QByteArrayList unreported = reportEndedFields(slot, look, handedOver, false);
     LockRecord& record = m_store.edit(slot);
     const std::optional<LockRecord> before = handedOver.isEmpty() ? std::nullopt : std::optional(record);
     const QByteArray tokenBefore = record.token;
@@ -670,7 +702,7 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, c
     if (before || (changed && registry().family(record.family).hasOwnerFields()))
         dateByOldestHolder(record);
     if (before)
-        reportHandovers(*before, record, look, handedOver);
+        reportHandovers(*before, record, look, unreported);
     if (changed || typeChanged || familyBefore != record.family)
         m_store.touch(slot);
 }
@@ -691,6 +723,8 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look, cons
         insert(look);
         return;
     }
+    const bool isOwnFieldOver = endsBesideOtherFields(slot, look.lock, look.reading.receivedAt);
+    QByteArrayList unreported = reportEndedFields(slot, look, handedOver, !isOwnFieldOver);
     const LockRecord previous = slot.record();
     if (m_options.keepDeadlines)
         m_reviewer.noteEnding(slot.record(), ending, timing.until);
@@ -708,9 +742,9 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look, cons
     m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
-    m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
+    if (!isOwnFieldOver)
+        m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
 
-    QByteArrayList unreported = handedOver;
     unreported.removeOne(previous.token);
     reportHandovers(previous, slot.record(), look, unreported);
 }
@@ -730,7 +764,7 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
 FamilyId LockTracker::familyByName(QByteArrayView key)
 {
     const FamilyId ofKey = m_endings.announced().familyOfName(key);
-    return ofKey != FamilyId::None ? ofKey : m_nameForms.familyOf(key);
+    return ofKey != FamilyId::None ? ofKey : m_triage.familyOf(key);
 }
 
 void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)
@@ -821,6 +855,13 @@ void LockTracker::remove(
     const FamilyId family = record.family;
     const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
     m_endings.noteEnding(ending, m_clock.now());
+    if (ending.kind == LockEventKind::Expired || ending.kind == LockEventKind::Released) {
+        // The key's own event stands for its first field, and for those that were deleted with it.
+        for (const EndedField& field : endedFieldsOf(slot, {}, m_clock.now())) {
+            if (field.ending.kind == LockEventKind::Expired && field.hold.token != record.token)
+                m_events.addFieldEnding(field.hold, field.ending, m_clock.now(), source);
+        }
+    }
     m_events.addEnding(record, ending, timing, source);
     if (m_options.keepEvents && verdictAt(record.confidence) == Verdict::Lock)
         m_endings.announced().rememberName(key, family);
@@ -833,7 +874,7 @@ void LockTracker::remove(
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)
 {
     LockStore::Slot* slot = find(key);
-    m_classifier.possible().forget(key);
+    m_classifier.forgetPossible(key);
     m_classifier.nonLocks().forget(key);
     m_unreadable.keys().forget(key);
     if (!slot)

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "locks/lockage.h"
+#include "watch/state/changetriage.h"
 #include "watch/state/holdendings.h"
 #include "watch/state/holdreviewer.h"
 #include "watch/state/keyclassifier.h"
 #include "watch/state/lockdeadlines.h"
-#include "watch/state/nameforms.h"
 #include "watch/state/passhistory.h"
 #include "watch/state/unlistedholds.h"
 #include "watch/state/unreadablekeys.h"
@@ -29,6 +29,7 @@ public:
         bool keysMove = false; ///< cluster: a `del` may be a key on its way to another node, so it is asked for
         std::shared_ptr<HoldHistory> holds {}; ///< null: the tracker learns on its own
         QByteArray namedKey {}; ///< see WatchOptions
+        bool samplesAllPossible = false; ///< likewise
     };
     /// What removeByEvent() did.
     enum class Removal : quint8 {
@@ -69,8 +70,8 @@ public:
     }
     /// The family of the locks that had this name, or a name of its form; None if there were none.
     [[nodiscard]] FamilyId familyByName(QByteArrayView key);
-    [[nodiscard]] NameForms& nameForms() { return m_nameForms; }
-    /// As in NameForms. The holds that were missed until now count as dropped events.
+    [[nodiscard]] ChangeTriage& triage() { return m_triage; }
+    /// As in ChangeTriage. The holds that were missed until now count as dropped events.
     void noteHashLock(QByteArrayView key, FamilyId family);
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
@@ -86,14 +87,16 @@ public:
     /// one is told of silently, since on the server nothing has changed.
     void setRegistry(const FamilyRegistry& registry);
 
-    /// Keeps what may be a lock, or only counts it, from now on; what is known is examined anew.
-    void showPossible(bool show);
+    /// Sets Options::samplesAllPossible. Returns true if the keys have to be scanned again for that.
+    bool sampleAllPossible(bool all);
     /// What is known of single keys has changed for this one: it has to be read.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     [[nodiscard]] const KeyCounter& possible() const { return m_classifier.possible(); }
+    [[nodiscard]] quint64 possibleCount() const { return m_classifier.possibleCount(); }
     [[nodiscard]] const KeyCounter& nonLocks() const { return m_classifier.nonLocks(); }
     [[nodiscard]] QList<PossibleLock> possibleSample() const { return m_classifier.possibleSample(); }
     [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable.keys(); }
+    [[nodiscard]] bool hasUnreadableLock() const { return m_unreadable.hasLock(); }
     /// Why the first of them was not, in the server's words to the last pass that met one.
     [[nodiscard]] const std::optional<Error>& refusal() const { return m_unreadable.refusal(); }
     /// Keys that are judged by the others of their form: to be read once the pass has come upon all.
@@ -168,6 +171,7 @@ public:
     void takeEvents(LockDelta& delta) { m_watched.events->takeInto(delta); }
 
 private:
+    [[nodiscard]] bool isLockByName(QByteArrayView key) const;
     void examineAllAnew();
     bool applyReading(const KeyReading& reading, const ChangeHints& hints);
     void applyEndedHold(const KeyReading& reading, const ChangeHints& hints);
@@ -185,6 +189,8 @@ private:
     void renewValue(LockStore::Slot& slot, const LockLook& look);
     void changeHolder(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    QByteArrayList reportEndedFields(
+        const LockStore::Slot& slot, const LockLook& look, QByteArrayList handedOver, bool isLockEnding);
     void reportHandovers(
         const LockRecord& before, const LockRecord& after, const LockLook& look, const QByteArrayList& tokens);
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
@@ -209,7 +215,7 @@ private:
     LockDeadlines m_deadlines;
     HoldReviewer m_reviewer;
     HoldEndings m_endings;
-    NameForms m_nameForms;
+    ChangeTriage m_triage { m_clock };
     PassHistory m_passes;
     UnreadableKeys m_unreadable;
     UnlistedHolds m_unlisted;

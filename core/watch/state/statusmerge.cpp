@@ -3,6 +3,7 @@
 
 #include "watch/scanning/keycounter.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace lockscope {
@@ -91,8 +92,8 @@ void addScan(ScanSource& total, const ScanSource& part)
         total = part;
 }
 
-/// The masters of a cluster or a group have databases of the same numbers.
-void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
+/// `hasOtherKeys`: no key of `part` is in `total`. The places of one server, and the masters of a group, have the same.
+void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part, bool hasOtherKeys)
 {
     for (qsizetype i = 0; i < part.size(); ++i) {
         const DatabaseKeys& found = part.at(i);
@@ -103,23 +104,36 @@ void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
         if (known == total.end())
             total.append(found);
         else
-            known->keys = std::max(known->keys, found.keys);
+            known->keys = hasOtherKeys ? known->keys + found.keys : std::max(known->keys, found.keys);
     }
+}
+
+/// Both lists are in the order of isLikelierLock().
+void mergePossibleLocks(QList<PossibleLock>& total, const QList<PossibleLock>& part)
+{
+    if (total.isEmpty()) {
+        total = part;
+        return;
+    }
+    const qsizetype before = total.size();
+    total += part;
+    std::inplace_merge(total.begin(), total.begin() + before, total.end(), isLikelierLock);
 }
 
 void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
     total.nonLocks += part.nonLocks;
-    total.possibleSample += part.possibleSample;
+    mergePossibleLocks(total.possibleSample, part.possibleSample);
     total.stalledJobs += part.stalledJobs;
     total.unreadQueues.add(part.unreadQueues);
     total.partlyReadQueues.add(part.partlyReadQueues);
     total.unreadable += part.unreadable;
+    total.hasUnreadableLock = total.hasUnreadableLock || part.hasUnreadableLock;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;
     total.unreadableKeys = (total.unreadableKeys + part.unreadableKeys).mid(0, KeyCounter::mostNames);
-    addDatabases(total.elsewhere, part.elsewhere);
+    addDatabases(total.elsewhere, part.elsewhere, false);
     for (const qint32 database : part.databasesLeftOut) {
         if (!total.databasesLeftOut.contains(database))
             total.databasesLeftOut.append(database);
@@ -127,6 +141,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.eventsTotal += part.eventsTotal;
     total.eventsMerged += part.eventsMerged;
     total.eventsDeferred += part.eventsDeferred;
+    total.hasDroppedChanges = total.hasDroppedChanges || part.hasDroppedChanges;
     total.verifyBacklog += part.verifyBacklog;
     total.pollingObstacle = std::max(total.pollingObstacle, part.pollingObstacle);
     total.pollInterval = std::max(total.pollInterval, part.pollInterval);
@@ -179,6 +194,8 @@ WatchStatus sumOf(const QList<WatchStatus>& parts)
     addNotifications(sum, present);
     sum.listenChoice = present.first().listenChoice;
     for (const WatchStatus& part : present) {
+        if (!sum.unsafeBufferBytes)
+            sum.unsafeBufferBytes = part.unsafeBufferBytes;
         sum.trackingRefused = sum.trackingRefused || part.trackingRefused;
         if (part.silentSince)
             sum.silentSince = std::min(*part.silentSince, sum.silentSince.value_or(SteadyTime::max()));
@@ -203,6 +220,15 @@ void mergeStatus(WatchStatus& total, const QList<WatchStatus>& parts)
     sum.commandsPerSecond = total.commandsPerSecond;
     sum.bytesPerSecond = total.bytesPerSecond;
     total = std::move(sum);
+}
+
+QList<DatabaseKeys> otherDatabasesOfCluster(const QList<WatchStatus>& masters)
+{
+    QList<DatabaseKeys> total;
+    for (const WatchStatus& master : masters)
+        addDatabases(total, master.elsewhere, true);
+    std::sort(total.begin(), total.end(), [](const auto& a, const auto& b) { return a.database < b.database; });
+    return total;
 }
 
 NodeStatus nodeStatusOf(const WatchStatus& status, const QString& name)

@@ -3,10 +3,12 @@
 #include "alerts/alertstate.h"
 #include "alerts/criticalproblems.h"
 #include "alerts/noticejson.h"
+#include "assessment/assessment.h"
 #include "base/durationtext.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "locks/ownholds.h"
 #include "problems/problemlog.h"
 #include "support/buildpaths.h"
 #include "support/messagetexts.h"
@@ -73,6 +75,7 @@ public:
     void setError(const Error& error) { m_delta.status.error = error; }
     void setPollingObstacle(PollingObstacle obstacle) { m_delta.status.pollingObstacle = obstacle; }
     void setUnreadable(quint64 keys) { m_delta.status.unreadable = keys; }
+    void setDroppedChanges() { m_delta.status.hasDroppedChanges = true; }
     void nameServer(const QString& name) { m_delta.status.nodes[0].name = name; }
 
     LockRecord lock(const QByteArray& key, const QByteArray& token = "worker-7:4711")
@@ -271,7 +274,6 @@ TraceFinding overlapOn(const QByteArray& key)
 class TestAlertJudge : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void anUnprovenKeyRaisesOnlyCustomAlerts();
     void aDeadLeadersAlertWaitsForASuccessor();
     void healthyLocksAreSilent();
     void pollingFiresUnlessItIsNormal();
@@ -335,6 +337,9 @@ private Q_SLOTS:
     void usualLockWithoutTtlIsOnlyRemarked();
     void repeatedExpiries_data();
     void repeatedExpiries();
+    void similarNamesArePooled_data();
+    void similarNamesArePooled();
+    void droppedChangesLeaveAlertsAlone();
     void everyHoldExpires_data();
     void everyHoldExpires();
     void stateOfTheFirstVersionIsNotSentAgain();
@@ -354,6 +359,7 @@ private Q_SLOTS:
     void onlyTheSameServerKeepsAFinding();
     void aLossOutlastsTheNextEmptyRestart();
     void anotherServersFlagIsANewHold();
+    void anOwnHoldRaisesNoAlert();
 };
 
 void TestAlertJudge::aStuckLockRaisesExactlyOneAlert()
@@ -1605,6 +1611,62 @@ void TestAlertJudge::repeatedExpiries()
     QVERIFY(told.value(0).mend.isEmpty());
 }
 
+void TestAlertJudge::similarNamesArePooled_data()
+{
+    QTest::addColumn<QByteArray>("form"); // # stands for a name
+    QTest::addColumn<int>("names");
+    QTest::addColumn<bool>("fires");
+    QTest::newRow("users") << QByteArray("lock:user:#") << 40 << true;
+    QTest::newRow("just enough users") << QByteArray("lock:user:#") << 16 << true;
+    QTest::newRow("a name in the middle") << QByteArray("tenant:7:#:lock") << 40 << true;
+    QTest::newRow("mail addresses") << QByteArray("lock:user:#@#.org") << 40 << true;
+    QTest::newRow("too few jobs") << QByteArray("lock:job:#") << 15 << false;
+    QTest::newRow("names that are not similar") << QByteArray("lock:#:#") << 40 << false;
+}
+
+void TestAlertJudge::similarNamesArePooled()
+{
+    QFETCH(const QByteArray, form);
+    QFETCH(const int, names);
+    QFETCH(const bool, fires);
+    const auto keyOf = [&form](const char* stem, int number) {
+        return QByteArray(form).replace(
+            '#', QByteArray(QByteArray(stem) + char('k' + number / 10) + char('k' + number % 10)));
+    };
+
+    ToldWatch watch;
+    QSet<QString> alerts;
+    for (int round = 0; round < 40; ++round) {
+        const LockRecord lock = watch.lock(keyOf("lis", round % names), "web-" + QByteArray::number(round) + ":77");
+        watch.tell(LockEventKind::Acquired, lock);
+        watch.change(lock);
+        QList<Notice> told = watch.wait(30s);
+        watch.tell(LockEventKind::Expired, lock, false);
+        watch.remove(lock);
+        watch.tell(LockEventKind::Released, watch.lock(keyOf("nor", round)));
+        told += watch.wait(5s);
+
+        for (const Notice& notice : std::as_const(told)) {
+            QCOMPARE(notice.rule, QStringLiteral("lease-expired"));
+            QCOMPARE_GE(round, 15);
+            alerts += notice.id;
+        }
+    }
+    QCOMPARE(alerts.size(), fires ? 1 : 0);
+}
+
+void TestAlertJudge::droppedChangesLeaveAlertsAlone()
+{
+    ToldWatch watch;
+    watch.setDroppedChanges();
+    QVERIFY(watch.wait(10min).isEmpty());
+    const Coverage coverage = watch.judge().remarks(watch.moment()).coverage;
+    QVERIFY(coverage.has(BlindSpot::Kind::DroppedChanges) && coverage.isComplete());
+
+    watch.change(watch.orphan("orders:1"));
+    QCOMPARE(watch.wait(10s).value(0).rule, QStringLiteral("holder-gone"));
+}
+
 /// Earlier releases did not save which locks were announced.
 void TestAlertJudge::stateOfTheFirstVersionIsNotSentAgain()
 {
@@ -1655,30 +1717,6 @@ void TestAlertJudge::restartDoesNotTurnAnUpperBoundIntoALowerBound()
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.take().isEmpty());
     QCOMPARE(reported().heldBound, HeldBound::AtMost);
-}
-
-void TestAlertJudge::anUnprovenKeyRaisesOnlyCustomAlerts()
-{
-    const QList<AlertRule> custom
-        = parseAlertFile("[rule old]\ncondition = no-ttl\n[rule dropped]\ncondition = lost\n").rules.last(2);
-    for (const bool isUnproven : { true, false }) {
-        for (const bool isCustom : { true, false }) {
-            ToldWatch watch(isCustom ? custom : shippedAlertRules());
-            LockRecord key = watch.withoutTtl("checkout", 9h);
-            key.extras.set(&LockExtras::doubt, isUnproven ? onlyScriptDoubt : nullptr);
-            watch.change(key);
-            const QList<Notice> held = watch.wait(10min);
-            QCOMPARE(held.isEmpty(), isUnproven && !isCustom);
-            QCOMPARE(held.value(0).mend.isEmpty(), isUnproven);
-
-            watch.tell(LockEventKind::Forgotten, key, true, LossCause::Flush);
-            watch.remove(key);
-            const bool hasLossAlert = std::ranges::any_of(
-                watch.wait(10s), [](const Notice& notice) { return notice.state == NoticeState::Firing; });
-            QCOMPARE(hasLossAlert, isCustom || !isUnproven);
-            QCOMPARE(watch.report().hasWarnings(), !isUnproven);
-        }
-    }
 }
 
 void TestAlertJudge::aDeadLeadersAlertWaitsForASuccessor()
@@ -1921,6 +1959,24 @@ void TestAlertJudge::anotherServersFlagIsANewHold()
         QCOMPARE(watch.wait(40s).size(), isOtherServer ? 1 : 0);
         QCOMPARE(watch.judge().activeNotices(watch.moment()).size(), isOtherServer ? 0 : 1);
     }
+}
+
+void TestAlertJudge::anOwnHoldRaisesNoAlert()
+{
+    const QByteArray token = "operator@laptop:4711:5f0c1d2e3b4a5968";
+    const auto isNoticed = [&token] {
+        ToldWatch watch;
+        const LockRecord lock = watch.unrenewed("lock:settlement", token);
+        watch.change(lock);
+        const bool hasAlert = !watch.wait(10min).isEmpty();
+        return std::pair(hasAlert, mayHaveProblem(lock));
+    };
+    QCOMPARE(isNoticed(), std::pair(true, true)); // as in a recorder
+
+    noteOwnHold(token);
+    const std::pair own = isNoticed();
+    forgetOwnHold(token);
+    QCOMPARE(own, std::pair(false, false));
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

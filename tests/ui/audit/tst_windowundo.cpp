@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "audit/auditmodel.h"
 #include "audit/auditwindow.h"
 #include "audit/batchrestoredialog.h"
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "common/lockrequest.h"
+#include "common/locktext.h"
 #include "common/style/theme.h"
 #include "common/widgets/messagestrip.h"
+#include "deployment/undonereleases.h"
 #include "jump/jumpdialog.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
+#include "operations/release/releasechallenge.h"
 #include "past/holdspanel.h"
 #include "problems/incidentfile.h"
+#include "reports/auditwords.h"
 #include "story/storypage.h"
 #include "support/buildpaths.h"
+#include "support/steppedclock.h"
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"
@@ -39,7 +45,9 @@ private Q_SLOTS:
     void onTheAuditPageUndoTakesTheSelectedEntry();
     void anEndedIncidentListsItsRestore();
     void aLaterHolderNeedsConsent();
-    void aLockWithALaterHolderStartsUnchecked();
+    void aRestoredHoldKeepsItsAge();
+    void aFailedActionIsInPlainWords();
+    void aBatchSkipsALockWithALaterHolder();
 
 private:
     /// Acquires the locks for `holder`, and force-releases them.
@@ -161,17 +169,19 @@ void WindowUndoTest::aLaterHolderNeedsConsent()
     const QList<ForceReleaseResult> released = release({ "lock:a" });
     release({ "lock:a" }, "worker-9:52");
     undo(released);
-    const auto consent = [this] { return m_live->part<QCheckBox>("despiteLaterHolder"); };
+    const auto consent = [this] { return m_live->part<QLineEdit>("despiteLaterHolder"); };
     QTRY_VERIFY_WITH_TIMEOUT(consent() && consent()->isVisible(), releasePatience);
-    QVERIFY(!consent()->isChecked() && !restoreButton()->isEnabled());
+    QTest::keyClicks(consent(), u"yes"_s);
+    QVERIFY(!restoreButton()->isEnabled());
     keepPictures(*dialog(), u"undo-one"_s);
 
-    consent()->click();
+    consent()->clear();
+    QTest::keyClicks(consent(), distinctiveKeyPart("lock:a"));
     restoreButton()->click();
     QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "GET", "lock:a" }), processToken("worker-7:41", 1), releasePatience);
 }
 
-void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
+void WindowUndoTest::aBatchSkipsALockWithALaterHolder()
 {
     const QList<ForceReleaseResult> released = release({ "lock:a", "lock:b" });
     m_live->hold("lock:b", processToken("worker-9:52", 2));
@@ -184,19 +194,48 @@ void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
     auto* restore = m_live->part<QPushButton>("restoreAll");
     QTRY_VERIFY_WITH_TIMEOUT(restore->isEnabled(), releasePatience);
     QAbstractItemModel* rows = batch->findChild<QTableView*>()->model();
-    QCOMPARE(rows->index(1, RestoreListModel::Key).data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
-    const auto plan = await(m_live->window->deployment()->restore({ released.at(1).auditId, {}, false, true }));
-    QVERIFY(plan && !plan->caution.isEmpty());
-    QCOMPARE(rows->index(1, RestoreListModel::State).data().toString(), plan->caution);
+    QVERIFY(!rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole));
+    QVERIFY(rows->index(1, RestoreListModel::State).data().toString().contains(u"worker-9"));
     keepPictures(*batch, u"undo-batch"_s);
 
     restore->click();
     QTRY_VERIFY_WITH_TIMEOUT(batch->isFinished(), releasePatience);
     QCOMPARE(m_live->cli.ask({ "KEYS", "*" }), "lock:a");
+}
 
-    rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole);
-    restore->click();
-    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "2", releasePatience);
+void WindowUndoTest::aRestoredHoldKeepsItsAge()
+{
+    SteppedClock clock;
+    const SteadyTime since = clock.now() - std::chrono::minutes(5);
+    LockDelta delta;
+    LockEvent& released = delta.events.emplace_back();
+    released.kind = LockEventKind::Released;
+    released.atMs = clock.wallNow().toMSecsSinceEpoch();
+    released.key = "lock:a";
+    released.token = "worker-7:41";
+    released.forced = true;
+    released.hold.heldMs = 300'000;
+    UndoneReleases undone;
+    undone.apply(delta, clock);
+
+    LockRecord lock;
+    lock.key = released.key;
+    lock.token = released.token;
+    lock.firstSeen = lock.acquiredAt = lock.verifiedAt = clock.now();
+    delta.changed.emplace_back(lock);
+    released.kind = LockEventKind::Acquired;
+    released.forced = false;
+    undone.noteRestore(lock.key);
+    undone.apply(delta, clock);
+    QCOMPARE(lockEventTitle(delta.events.front()), u"Restored"_s);
+    QVERIFY(shownAgeOf(*delta.changed.front(), clock.now()).length == clock.now() - since);
+    QVERIFY(holdAgeOf(*delta.changed.front(), clock.now()).length.count() == 0); // no release rests on it
+}
+
+void WindowUndoTest::aFailedActionIsInPlainWords()
+{
+    const QString title = auditOutcomeTitle(u"not_supported"_s);
+    QVERIFY2(title.startsWith(u"failed: ") && !title.contains(u'_'), qPrintable(title));
 }
 
 } // namespace lockscope

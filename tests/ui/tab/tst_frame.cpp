@@ -166,7 +166,10 @@ void FrameTest::theCountEqualsTheColoredRows()
         qPrintable(spokenProblems(*live.window)), framePatience);
     QVERIFY(live.settle());
     QCOMPARE(coloredRowsOf(*live.window), live.window->summary().tally.problems);
-    QVERIFY2(findLine(*live.window, [](const ProblemLine& line) { return line.rank == AnswerRank::Past; }),
+    QVERIFY2(!findLine(*live.window,
+                 [](const ProblemLine& line) {
+                     return !line.isOutdated && line.row.problem && line.row.problem->hasEnded();
+                 }),
         qPrintable(spokenProblems(*live.window)));
     keepLaidOutPicture(live.host->shell, u"frame-restarted"_s);
 }
@@ -229,7 +232,6 @@ void FrameTest::theToolbarIsOneRow()
     const auto spoken = speak(language);
     WindowFixture ui;
     ui.shell.resize(1280, 720);
-    ui.fake->changeStatus([](WatchStatus& status) { status.possible = 31; });
     putAbandonedLock(*ui.fake, "billing:lock");
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "billing:lock") && ui.select("billing:lock"), framePatience);
 
@@ -315,7 +317,11 @@ void FrameTest::theStatusItemNamesEachGap_data()
     };
 
     add("Live", [](WatchStatus& status) { status.listening = ListenMode::Tracking; });
-    add("Live · similar keys sampled", [](WatchStatus& status) { status.sampledOut = 900; });
+    add("Live · large key groups are only spot-checked", [](WatchStatus& status) { status.sampledOut = 900; });
+    add("Live · some changes not read", [](WatchStatus& status) {
+        status.sampledOut = 900;
+        status.hasDroppedChanges = true;
+    });
     add("No keys scanned", [](WatchStatus& status) {
         status.link = LinkState::Connecting;
         status.completeness = {};
