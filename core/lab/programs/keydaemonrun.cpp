@@ -15,7 +15,7 @@ bool hasRenewal(const ProgramTrace& trace, const ProgramKey& key)
 {
     return std::ranges::any_of(schedulePositionsOf({ trace }, key), [&key](const SchedulePosition& position) {
         const SnapshotKey* const held = position.step().stateBefore(key);
-        return position.role == SchedulePosition::Role::Renewal && (!held || held->ttlMs >= 0);
+        return position.role == CommandRole::Renewal && (!held || held->ttlMs >= 0);
     });
 }
 
@@ -57,12 +57,13 @@ Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
 
         if (std::exchange(hasAcquired, true) && step.stateBefore(m_key)->ttlMs >= 0)
             --awaitedRenewals;
-        if (awaitedRenewals > 0) {
-            awaitRenewal(run, renewalTime);
-        } else {
-            run.continueUntil(SteadyTime::min());
-            run.endBy(SteadyTime::max());
-        }
+
+        // With a trigger, the duration begins no earlier than the hold.
+        const SteadyTime start = m_context.plan.hasTrigger ? step.sentAt() : *run.trace().connectedAt;
+        const std::optional<Milliseconds> duration = m_context.config.duration;
+        const bool hasOvertime = awaitedRenewals > 0 && duration && !m_hasWatchedWholeTtl;
+        run.continueUntil(hasOvertime ? start + *duration + m_context.budget.overtime : SteadyTime::min());
+        run.endBy(awaitedRenewals > 0 ? step.sentAt() + renewalTime : SteadyTime::max());
         return false;
     };
     co_await run.finish(releases);
@@ -71,19 +72,6 @@ Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
         co_return missedRunText(run.trace(), m_context.secrets);
     m_context.daemonRuns.insert(m_key, run.trace());
     co_return QString();
-}
-
-void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
-{
-    run.endBy(run.step().sentAt() + renewalTime);
-    if (m_hasWatchedWholeTtl)
-        return;
-
-    // With a trigger, the duration begins no earlier than the hold.
-    if (const std::optional<Milliseconds> duration = m_context.config.duration) {
-        const SteadyTime start = m_context.plan.hasTrigger ? run.step().sentAt() : *run.trace().connectedAt;
-        run.continueUntil(start + *duration + m_context.budget.overtime);
-    }
 }
 
 void KeyDaemonRun::describe(ProgramLock& lock) const

@@ -23,7 +23,6 @@ private:
     /// The run gets its signal at the latest if it has not renewed the lock for `renewalTime`. Returns what
     /// repeatMissedRuns() expects.
     Task<QString> record(Milliseconds renewalTime);
-    void awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const;
 
     bool m_hasWatchedWholeTtl = false; ///< and has seen no renewal
 };

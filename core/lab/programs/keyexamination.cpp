@@ -6,7 +6,6 @@
 #include "lab/programs/keyschedule.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
-#include "lab/programs/programadvice.h"
 
 #include <algorithm>
 
@@ -33,20 +32,17 @@ ProgramPlan KeyExamination::planRuns(
     return plan;
 }
 
-Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
+Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
 {
     const auto isWanted = [&suspects](ProgramCheck check) {
         return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
     };
     co_await m_exclusion.checkExclusion();
-    const QString advice = sharedOwnerText(m_key, m_context.config);
-    if (m_isOwn && m_exclusion.mayShareOwner() && m_checks.adviseIfUndecided(ProgramCheck::Exclusion, advice))
-        m_ownerAdvice = advice;
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
     const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
     if (!m_exclusion.isLock() && !isKnownLock)
-        co_return;
+        co_return SchedulePositions();
 
     co_await m_daemonRun.observe();
     ScheduleVerdict(*this, m_exclusion).judgeFirstAttempt();
@@ -54,13 +50,13 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
     const MissableSchedule crash = [this] { return crashBeforeTtl(); };
     if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
         co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, crash);
-    co_await runSchedule(positions, !suspects.isEmpty());
+    positions = co_await runSchedule(positions, !suspects.isEmpty());
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
         if (!isPrivate) {
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
-            co_return;
+            co_return positions;
         }
         m_context.otherServers.setMayHaveQuorum(m_key.name, false);
     }
@@ -68,32 +64,33 @@ Task<> KeyExamination::run(QByteArrayList suspects, SchedulePositions positions)
         co_await checkOutages();
 
     // These two passes rest on a missing line.
-    if (m_exclusion.stopsWork() && suspects.isEmpty()) {
-        const bool isEarned = co_await m_exclusion.stillWorks();
-        if (!isEarned) {
-            m_checks.skip(ProgramCheck::Exclusion, KeyExclusion::exhaustedWorkText());
-            m_checks.skip(ProgramCheck::AcquireError, KeyExclusion::exhaustedWorkText());
-        }
+    if (m_exclusion.stopsWork() && suspects.isEmpty())
+        co_await m_exclusion.stillWorks();
+    if (m_exclusion.hasRunOutOfWork()) {
+        m_checks.skip(ProgramCheck::Exclusion, KeyExclusion::exhaustedWorkText());
+        m_checks.skip(ProgramCheck::AcquireError, KeyExclusion::exhaustedWorkText());
     }
+    co_return positions;
 }
 
-Task<> KeyExamination::runSchedule(SchedulePositions positions, bool isConfirmation)
+Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions, bool isConfirmation)
 {
     KeySchedule schedule(*this, m_exclusion);
     if (!isConfirmation)
         positions = co_await schedule.findPositions();
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
-    m_failedPositions = ScheduleVerdict(*this, m_exclusion).judge(outcomes);
+    positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes);
     noteUnseenWrites();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
     if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))
         noteWaiter(m_exclusion.rival(), refusal.attempt);
     for (const ScheduleOutcome& outcome : outcomes) {
-        const bool isAttempt = outcome.position.role == SchedulePosition::Role::Attempt;
+        const bool isAttempt = outcome.position.role == CommandRole::Attempt;
         if (isAttempt && !outcome.harm && (m_hold.hasExited || outcome.isWaiting))
             noteWaiter(outcome.trace, outcome.metStep());
     }
+    co_return positions;
 }
 
 // The waiter's own limit is unknown, but it is rarely longer than the lease that it waits for.

@@ -19,22 +19,20 @@ public:
     [[nodiscard]] static ProgramPlan planRuns(
         const ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramWork& work);
 
-    /// Call it once. To confirm failures, pass their checks and the failedPositions(); other runs are then left out.
-    Task<> run(QByteArrayList suspects, SchedulePositions positions);
-    [[nodiscard]] const SchedulePositions& failedPositions() const { return m_failedPositions; }
+    /// Call it once. Returns the positions that failed. To confirm failures, pass those and their checks; other runs
+    /// are then left out.
+    Task<SchedulePositions> run(QByteArrayList suspects, SchedulePositions positions);
     [[nodiscard]] const KeyExclusion& exclusion() const { return m_exclusion; }
     /// Whether a refused run omitted a line of the holders, or one of their writes to another key.
     [[nodiscard]] bool showsProtectedWork() const;
     /// Call it only if the key is a lock.
     [[nodiscard]] ProgramLock lock() const;
-    /// How to decide exclusion, if an owner that all runs share may have prevented that; otherwise empty.
-    [[nodiscard]] const QString& ownerAdvice() const { return m_ownerAdvice; }
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
 
 private:
     /// A confirmation runs only `positions`.
-    Task<> runSchedule(SchedulePositions positions, bool isConfirmation);
+    Task<SchedulePositions> runSchedule(SchedulePositions positions, bool isConfirmation);
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
     void noteUnseenWrites();
@@ -50,9 +48,7 @@ private:
 
     KeyExclusion m_exclusion { *this };
     KeyDaemonRun m_daemonRun { *this };
-    QString m_ownerAdvice;
     std::optional<std::chrono::seconds> m_waiterDuration; ///< as in ProgramLock
-    SchedulePositions m_failedPositions;
 };
 
 } // namespace lockscope

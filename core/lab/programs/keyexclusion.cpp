@@ -112,11 +112,7 @@ Task<> KeyExclusion::checkExclusion()
 
     // A marker, or the lock of another job, rightly lets the work go on.
     if (!isAbsent && m_isLock && m_work.belongsToKey() && (m_hold.isReleased() || hasLockName(m_key)))
-        m_checks.remark(ProgramCheck::Exclusion, StressText::tr("A refused run prints the work"),
-            StressText::tr("A run that is refused the lock prints \"%1\". That may be harmless, for example if another "
-                           "lock protects the work.")
-                .arg(m_context.secrets.shown(sighting.line)),
-            StressText::tr("Make sure that the program checks the result of the acquisition."));
+        noteRepeatedWork();
 }
 
 bool KeyExclusion::mayShareOwner() const
@@ -254,8 +250,9 @@ void KeyExclusion::noteUnprovenWork(ProgramCheck check, const WorkSighting& sigh
 void KeyExclusion::noteRepeatedWork()
 {
     m_checks.remark(ProgramCheck::Exclusion, StressText::tr("A refusal does not stop the program"),
-        StressText::tr("A refused run makes the same writes or prints the same lines as a holder. The program ignores "
-                       "the refusal, or the lock protects something else."),
+        StressText::tr(
+            "A refused run repeats a holder's writes or lines. The program ignores the refusal, or something "
+            "else protects that work, such as another lock."),
         StressText::tr("Make sure that the program checks the result of the acquisition."));
 }
 

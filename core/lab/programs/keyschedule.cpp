@@ -12,8 +12,6 @@ namespace lockscope {
 
 namespace {
 
-using ScheduledRole = SchedulePosition::Role;
-
 /// The other holder keeps its usual TTL if that is longer, because a renewal may depend on the TTL that it finds.
 constexpr Milliseconds shortestOtherTtl { 5000 };
 /// How much later than its model a run may act on what it has read.
@@ -32,10 +30,10 @@ Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& ke
     const ProgramLine* const work = findWhere(later.lines, &ProgramLine::matchesWork);
 
     SteadyTime until = write && !isWrite ? write->sentAt() : from;
-    if (work && position.role != ScheduledRole::Release)
+    if (work && position.role != CommandRole::Release)
         until = std::max(until, work->at);
     const Milliseconds time = timeToProveSkipping(until - from) + (isWrite ? Milliseconds(0) : delayedReadMargin);
-    if (position.role != ScheduledRole::Renewal || position.model.triggerEndedAt)
+    if (position.role != CommandRole::Renewal || position.model.triggerEndedAt)
         return time;
 
     const SteadyTime previous = position.model.stepsOn(key).constFirst().sentAt();
@@ -44,13 +42,6 @@ Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& ke
 }
 
 } // namespace
-
-ProgramCheck checkOfRole(ScheduledRole role)
-{
-    if (role == ScheduledRole::Attempt)
-        return ProgramCheck::Exclusion;
-    return role == ScheduledRole::Release ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
-}
 
 Task<SchedulePositions> KeySchedule::findPositions()
 {
@@ -65,16 +56,14 @@ Task<SchedulePositions> KeySchedule::findPositions()
     }
 
     SchedulePositions positions;
-    std::optional<bool> canPass;
-    if (!containsBy(models, LockStart::Stale, &ProgramTrace::start))
-        canPass = false;
+    auto canPass = containsBy(models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
     const SchedulePositions all = schedulePositionsOf(models, m_key);
     for (const SchedulePosition& position : all) {
         const SnapshotKey* const held = position.step().stateBefore(m_key);
-        const bool isPermanent = position.role != ScheduledRole::Attempt && held && held->ttlMs < 0;
+        const bool isPermanent = position.role != CommandRole::Attempt && held && held->ttlMs < 0;
         const bool isFirstAttempt = position.model.start == LockStart::Free && position.earlierHolds == 0
             && position.repeats == 0 && position.step().shape == m_hold.attemptShape();
-        const bool completesAcquisition = isPermanent && m_hold.ttl() && position.role != ScheduledRole::Release;
+        const bool completesAcquisition = isPermanent && m_hold.ttl() && position.role != CommandRole::Release;
         if (isFirstAttempt || completesAcquisition)
             continue;
 
@@ -82,8 +71,8 @@ Task<SchedulePositions> KeySchedule::findPositions()
             canPass = co_await passesFromLiveHolder(position);
         if (!isPermanent || *canPass)
             positions.append(position);
-        else if (position.role != ScheduledRole::Read)
-            m_checks.skip(checkOfRole(position.role),
+        else if (position.role != CommandRole::Read)
+            m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
     co_return positions;
@@ -147,7 +136,7 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
         if (position.isRequired) {
-            co_await repeatMissedRuns(*this, checkOfRole(position.role), schedule);
+            co_await repeatMissedRuns(*this, position.check(), schedule);
             continue;
         }
 
@@ -227,7 +216,7 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     const bool isReached = co_await runUpTo(run, position);
     if (!isReached)
         co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
-    if (position.role != ScheduledRole::Attempt)
+    if (position.role != CommandRole::Attempt)
         co_await m_context.sandbox.skipTime();
 
     ScheduleOutcome outcome;
@@ -248,14 +237,14 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
 Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
 {
     const SchedulePosition& position = outcome.position;
-    const bool isAttempt = position.role == ScheduledRole::Attempt;
+    const bool isAttempt = position.role == CommandRole::Attempt;
     const SnapshotKey* const usual = isAttempt ? nullptr : position.step().stateBefore(m_key);
     co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl, usual);
 
     // A later hold may wait, give up, and work anyway. If the first hold outwaits the lab too, the report says so.
     const bool isWorthWaiting = m_plan.hasWork && (m_exclusion.rival().hasFinished() || m_plan.duration);
     const bool mayGiveUp
-        = position.earlierHolds > 0 && (isAttempt || position.role == ScheduledRole::Renewal) && isWorthWaiting;
+        = position.earlierHolds > 0 && (isAttempt || position.role == CommandRole::Renewal) && isWorthWaiting;
     const SteadyTime end = steadyNow() + timeToFollow(position, m_key);
     run.continueUntil(end);
     if (!position.model.exitCode && !(isAttempt && mayGiveUp && m_plan.hasTrigger))

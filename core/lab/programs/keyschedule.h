@@ -38,7 +38,4 @@ private:
     KeyExclusion& m_exclusion;
 };
 
-/// The check that a command with this role belongs to.
-[[nodiscard]] ProgramCheck checkOfRole(SchedulePosition::Role role);
-
 } // namespace lockscope

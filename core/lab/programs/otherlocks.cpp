@@ -15,15 +15,6 @@ bool isNumberWord(const QByteArray& word)
     return isNumber;
 }
 
-bool sendsIncrement(const ProgramStep& step, const ProgramKey& key)
-{
-    const auto increments = [&key](const auto& command) {
-        const QByteArray& name = command->words.constFirst();
-        return (name.startsWith("INCR") || name.startsWith("DECR")) && command->words.value(1) == key.name;
-    };
-    return step.names(key) && std::ranges::any_of(step.commands, increments);
-}
-
 /// A sliding window also drops members, but only in the step that adds one.
 bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramKey& key)
 {
@@ -71,14 +62,17 @@ bool isUsedLikeLock(const ProgramTrace& trace, const ProgramStep& write, const P
 
 bool isProgramCounter(const ProgramTrace& trace, const ProgramKey& key)
 {
-    const auto countsInScript = [&](const ProgramStep& step) {
+    const auto increments = [&key](const auto& command) {
+        const QByteArray& name = command->words.constFirst();
+        return (name.startsWith("INCR") || name.startsWith("DECR")) && command->words.value(1) == key.name;
+    };
+    return std::ranges::any_of(trace.stepsOn(key), [&](const ProgramStep& step) {
         const SnapshotKey* const state = step.stateAfter(key);
         const bool writesNumber = step.mayCompare && state && state->type == "string" && step.hasWritten()
             && isNumberWord(state->parts.value(0)) && !mayHoldTime(*state);
-        return writesNumber && !isGivenBackAfter(trace, step.sentAt(), key);
-    };
-    return std::ranges::any_of(
-        trace.steps, [&](const ProgramStep& step) { return sendsIncrement(step, key) || countsInScript(step); });
+        return std::ranges::any_of(step.commands, increments)
+            || (writesNumber && !isGivenBackAfter(trace, step.sentAt(), key));
+    });
 }
 
 bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key)

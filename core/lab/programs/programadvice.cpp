@@ -60,13 +60,6 @@ QString adapterAdviceText()
         StressText::tr("To test the lock's code by itself, write an adapter."));
 }
 
-QString sameJobAdviceText()
-{
-    return StressText::tr("The lab cannot test a key that differs in each run, such as one lock for each job or tick. "
-                          "Give every run the same job, for example with a fixed ID in the command or the request.")
-        + u' ' + adapterAdviceText();
-}
-
 /// Null if there is none. A script may only look at a key that a later command writes.
 const ProgramStep* findVainAttempt(const ProgramTrace& trace)
 {
@@ -179,18 +172,17 @@ QString invisibleLockText()
         + u' ' + adapterAdviceText();
 }
 
-QString unsharedKeysText(const ProgramTrace& second)
+QString unsharedKeysText(const ProgramTrace& second, const QByteArray& key)
 {
-    QString text = StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.");
-    if (second.createdKeys().isEmpty() && second.readThenSetKeys().isEmpty())
+    const QString text = key.isEmpty()
+        ? StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.")
+        : StressText::tr("Only one run acquired %1, so the runs never compete for it.").arg(programKeyText(key));
+    if (second.acquiredKeys().isEmpty())
         return text;
-    return text + u' ' + sameJobAdviceText();
-}
-
-QString unsharedKeyText(const ProgramKey& key)
-{
-    return StressText::tr("Only one run acquired %1, so the runs never compete for it.").arg(programKeyText(key.name))
-        + u' ' + sameJobAdviceText();
+    return text + u' '
+        + StressText::tr("The lab cannot test a key that differs in each run, such as one lock for each job or tick. "
+                         "Give every run the same job, for example with a fixed ID in the command or the request.")
+        + u' ' + adapterAdviceText();
 }
 
 QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config)

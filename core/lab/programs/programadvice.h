@@ -20,10 +20,8 @@ namespace lockscope {
 [[nodiscard]] QString unseenLockText(const UnseenLock& lock);
 /// The same for a run that printed its work without any possible or likely lock.
 [[nodiscard]] QString invisibleLockText();
-/// For two runs that share no possible lock.
-[[nodiscard]] QString unsharedKeysText(const ProgramTrace& second);
-/// For a possible lock of the first run, in place of which the second run acquired another key.
-[[nodiscard]] QString unsharedKeyText(const ProgramKey& key);
+/// For two runs that share no possible lock, or for one `key` in place of which the second run acquired another.
+[[nodiscard]] QString unsharedKeysText(const ProgramTrace& second, const QByteArray& key = {});
 /// For a key that a second run may take for its own, because all runs write the same value.
 [[nodiscard]] QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config);
 /// The last distinct commands of a run with their replies, preferring attempts to acquire. Values are left out.

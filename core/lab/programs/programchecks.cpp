@@ -10,17 +10,14 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace lockscope {
 
 namespace {
 
-struct ProgramCheckName {
-    const char* name;
-    const char* title;
-};
-
-constexpr std::array<ProgramCheckName, 7> programCheckNames { {
+/// The name and the title of each check.
+constexpr std::array<std::pair<const char*, const char*>, 7> programCheckNames { {
     { "exclusion", QT_TRANSLATE_NOOP("lockscope::Stress", "A held lock cannot be acquired") },
     { "refused_attempt", QT_TRANSLATE_NOOP("lockscope::Stress", "A refused attempt changes nothing") },
     { "ttl", QT_TRANSLATE_NOOP("lockscope::Stress", "The lock has a TTL that outlasts the work") },
@@ -59,6 +56,7 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, const MistakeTe
                              "case, test the program with only the private server.");
     text.fix += u' ' + exceptionText(mistake, m_key);
     m_steps.last().isWrong = true;
+    ++m_convictions;
     add(check, CheckResult::Failed, text);
 }
 
@@ -81,14 +79,13 @@ bool ProgramChecks::adviseIfUndecided(ProgramCheck check, const QString& advice)
 
 QString ProgramChecks::nameOf(ProgramCheck check)
 {
-    return QString::fromLatin1(programCheckNames.at(size_t(check)).name);
+    return QString::fromLatin1(programCheckNames.at(size_t(check)).first);
 }
 
 void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text, const QString& finding)
 {
-    const ProgramCheckName& known = programCheckNames.at(size_t(check));
-    LockCheck added { known.name, StressText::tr(known.title), result, text.cause, text.fix,
-        std::exchange(m_steps, {}) };
+    const auto& [name, title] = programCheckNames.at(size_t(check));
+    LockCheck added { name, StressText::tr(title), result, text.cause, text.fix, std::exchange(m_steps, {}) };
     added.key = m_key;
     added.finding = finding;
 

@@ -54,6 +54,8 @@ public:
     void noteWait(const QString& text) { m_steps.append({ CheckStep::Kind::Wait, -1, text, {} }); }
 
     [[nodiscard]] const QList<LockCheck>& results() const { return m_results; }
+    /// How often convict() was called.
+    [[nodiscard]] int convictions() const { return m_convictions; }
     /// The first reason that block() was given; usually empty.
     [[nodiscard]] const QString& obstacle() const { return m_obstacle; }
     /// The commands and replies of `steps`, with placeholders for the key and the tokens.
@@ -70,6 +72,7 @@ private:
     QList<CheckStep> m_steps;
     QList<LockCheck> m_results;
     QString m_obstacle;
+    int m_convictions = 0;
 };
 
 } // namespace lockscope

@@ -112,18 +112,17 @@ void findSkippedWrites(
     }
 }
 
-/// Whether a finished run omitted a write to a key whose name differs in each run.
-bool skipsVaryingWrite(const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin)
+QSet<QByteArray> skeletonsOf(const ProgramSteps& steps)
 {
-    const auto skeletonOf = [](const ProgramStep& step) { return argumentSkeleton(step.shape); };
-    const auto varyingWritesOf = [&](const ProgramHold& one, const ProgramHold& other) {
-        const auto varies = [&](const ProgramStep& step) {
-            return !step.names(one.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape);
-        };
-        return mapTo<QSet<QByteArray>>(itemsWhere(one.steps, varies), skeletonOf);
-    };
-    const QSet<QByteArray> writes = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
-    return trace.hasFinished() && !mapTo<QSet<QByteArray>>(trace.steps, skeletonOf).contains(writes);
+    return mapTo<QSet<QByteArray>>(steps, [](const ProgramStep& step) { return argumentSkeleton(step.shape); });
+}
+
+/// The writes to keys that the `other` run did not use.
+QSet<QByteArray> varyingWritesOf(const ProgramHold& hold, const ProgramHold& other)
+{
+    return skeletonsOf(itemsWhere(hold.steps, [&](const ProgramStep& step) {
+        return !step.names(hold.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape);
+    }));
 }
 
 /// The queue to which the step adds the ID that ends the key's name.
@@ -608,7 +607,8 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
     findSkippedWrites(refusal, trace, hold, twin);
     if (const ProgramStep* harm = findWhere(steps, [&](const ProgramStep& step) { return step.harms(hold.key); }))
         refusal.harm = *harm;
-    refusal.hasSkippedVaryingWrite = skipsVaryingWrite(trace, hold, twin);
+    const QSet<QByteArray> varying = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
+    refusal.hasSkippedVaryingWrite = trace.hasFinished() && !skeletonsOf(trace.steps).contains(varying);
     refusal.isData = isRecordOfQueuedJob(hold) || isValueOfEveryRun(refusal, steps, hold);
     return refusal;
 }

@@ -2,6 +2,7 @@
 #include "lab/programs/programtester.h"
 
 #include "base/errortext.h"
+#include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
@@ -42,14 +43,13 @@ QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
     return { keys.begin(), keys.end() };
 }
 
+QString matchOptionText() { return textForProgram(QStringLiteral("--match"), StressText::tr("“Match”")); }
 QString workOptionText() { return textForProgram(QStringLiteral("--work"), StressText::tr("“Work”")); }
 
 QString unexaminedKeysText(qsizetype tested, qsizetype all)
 {
-    return textForProgram(
-        StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
-        StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
-        .arg(QString::number(tested), QString::number(all));
+    return StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with %3.")
+        .arg(QString::number(tested), QString::number(all), matchOptionText());
 }
 
 /// Whether `other` has acquired and released a lock of the program that `run` has not reached.
@@ -140,7 +140,7 @@ void ProgramTester::finish(const QString& obstacle)
         m_blockedChecks.value(0), obstacleOfBroker() };
     if (m_locks.isEmpty() || !obstacleOfBroker().isEmpty()) {
         const std::optional<UnseenLock> unseen = findUnseenLock(m_first);
-        causes << m_ownerAdvice << m_unsharedAdvice
+        causes << m_ownerAdvice.value(0) << m_unsharedAdvice
                << (unseen && unseen->isLikely ? unseenLockText(*unseen) : QString());
     }
     causes.removeAll(QString());
@@ -255,43 +255,31 @@ QString ProgramTester::explainMissingLock()
     m_report.commands = lastCommandTexts(m_first, m_secrets);
 
     const QList<ProgramKey> keys = m_first.readThenSetKeys();
-    const auto flag = std::ranges::find_if(keys, [this](const ProgramKey& key) { return mayBeFlag(key); });
-    if (flag == keys.end()) {
-        const bool hasWorked
-            = !m_first.steps.isEmpty() && std::ranges::any_of(m_first.lines, &ProgramLine::matchesWork);
-        const std::optional<UnseenLock> unseen = findUnseenLock(m_first);
-        const bool hasCounter = unseen && unseen->kind == UnseenLock::Kind::Counter && !triesLockInVain(m_first);
-
-        // A trigger would not help a program that has already done its work, or has used its lock.
-        if (!hasWorked && !hasCounter)
-            adviseTrigger(m_report, m_config, m_first);
-
-        // A hash may be the lock even if a script has left some other key absent.
-        if (unseen && unseen->isLikely && (unseen->kind == UnseenLock::Kind::Hash || !triesLockInVain(m_first)))
-            return unseenLockText(*unseen);
-
-        const auto precedesWork
-            = [this](const ProgramKey& key) { return ProgramWork(m_first, m_first, key).isKnown(); };
-        if (hasWorked && !triesLockInVain(m_first) && std::ranges::none_of(keys.mid(0, mostComparedKeys), precedesWork))
-            return invisibleLockText();
-
-        if (keys.isEmpty())
-            return missingLockText(m_first);
-        return missingLockText(m_first) + u' '
-            + textForProgram(
-                StressText::tr(
-                    "The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work."),
-                StressText::tr("The key %1 is used like a cache. If it is a lock, enter its full name in “Match”, and "
-                               "fill in “Work”."))
-                  .arg(programKeyText(keys.first().name));
+    if (const ProgramKey* const flag = findWhere(keys, [this](const ProgramKey& key) { return mayBeFlag(key); })) {
+        addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
+        adviseWork(m_report, m_config);
+        return StressText::tr("The program reads %1 and then sets it. Only a line that matches %2 can show whether "
+                              "this key is a lock or a cache.")
+            .arg(programKeyText(flag->name), workOptionText());
     }
 
-    addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
-    adviseWork(m_report, m_config);
-    return StressText::tr(
-        "The program reads %1 and then sets it. Only a line that matches %2 can show whether this key "
-        "is a lock or a cache.")
-        .arg(programKeyText(flag->name), workOptionText());
+    // A trigger would not help a program that has already done its work, or has used its lock.
+    const bool hasWorked = !m_first.steps.isEmpty() && std::ranges::any_of(m_first.lines, &ProgramLine::matchesWork);
+    const bool isInVain = triesLockInVain(m_first);
+    const std::optional<UnseenLock> unseen = findUnseenLock(m_first);
+    if (!hasWorked && (isInVain || !unseen || unseen->kind != UnseenLock::Kind::Counter))
+        adviseTrigger(m_report, m_config, m_first);
+
+    // A hash may be the lock even if a script has left some other key absent.
+    if (unseen && unseen->isLikely && (unseen->kind == UnseenLock::Kind::Hash || !isInVain))
+        return unseenLockText(*unseen);
+    if (hasWorked && !isInVain && !showsWork(keys, m_first))
+        return invisibleLockText();
+    if (keys.isEmpty())
+        return missingLockText(m_first);
+    return missingLockText(m_first) + u' '
+        + StressText::tr("The key %1 is used like a cache. If it is a lock, give its full name to %2, and use %3.")
+              .arg(programKeyText(keys.first().name), matchOptionText(), workOptionText());
 }
 
 QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second)
@@ -353,12 +341,9 @@ QString ProgramTester::obstacleOfBroker() const
 {
     if (m_locks.isEmpty() || hasOwnLock() || countChecks(m_report.checks, CheckResult::Failed) > 0)
         return {};
-    return textForProgram(
-        StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
-                       "program's own lock, or name this key with --match."),
-        StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
-                       "program's own lock, or enter this key in “Match”."))
-        .arg(programKeyText(m_locks.last().name));
+    return StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
+                          "program's own lock, or name this key with %2.")
+        .arg(programKeyText(m_locks.last().name), matchOptionText());
 }
 
 QString ProgramTester::obstacleOfUnseenWork() const
@@ -372,9 +357,8 @@ QString ProgramTester::obstacleOfUnseenWork() const
     if (m_report.holderLines.isEmpty())
         return text;
     return text + u' '
-        + textForProgram(StressText::tr("If \"%1\" shows the work, pass it to --work."),
-            StressText::tr("If \"%1\" shows the work, enter it in “Work”."))
-              .arg(m_report.holderLines.constFirst().pattern);
+        + StressText::tr("If \"%1\" shows the work, pass it to %2.")
+              .arg(m_report.holderLines.constFirst().pattern, workOptionText());
 }
 
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.
@@ -416,7 +400,7 @@ void ProgramTester::noteUntestedKey(const ProgramKey& key)
         m_blockedChecks += unexaminedKeysText(m_budget.keys, m_budget.keys + m_unexaminedKeys.size());
     } else if (!isShared && m_unsharedAdvice.isEmpty() && m_possibleLocks.contains(key)
         && !missedKeys().contains(key)) {
-        m_unsharedAdvice = unsharedKeyText(key);
+        m_unsharedAdvice = unsharedKeysText(m_second, key.name);
         found.skip(ProgramCheck::Exclusion, m_unsharedAdvice);
     } else if (isShared && isReleased && !isLikeData && hasOwnLock()) {
         // A lock that refuses nobody looks like a scratch value, so the program's other locks must not hide it.
@@ -564,14 +548,18 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     ProgramChecks found(key.name, hold.ttl());
     const KeyUnderTest tested { context, hold, twin, work, plan, found };
     KeyExamination examination(tested);
-    co_await examination.run(QByteArrayList(), SchedulePositions());
-    const QList<LockCheck> checks = co_await confirm(tested, examination.failedPositions());
+    const SchedulePositions failed = co_await examination.run(QByteArrayList(), SchedulePositions());
+    const KeyExclusion& exclusion = examination.exclusion();
+    const QString advice = sharedOwnerText(key, m_config);
+    if (tested.m_isOwn && exclusion.mayShareOwner() && found.adviseIfUndecided(ProgramCheck::Exclusion, advice))
+        m_ownerAdvice += advice;
+    const QList<LockCheck> checks = co_await confirm(tested, failed);
     if (!found.obstacle().isEmpty() && tested.m_isOwn)
         m_blockedChecks += found.obstacle();
 
     const bool hadOwnLock = hasOwnLock();
     m_report.checks += checks;
-    if (examination.exclusion().isLock()) {
+    if (exclusion.isLock()) {
         m_report.locks.append(examination.lock());
         m_locks.append(key);
         m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
@@ -580,9 +568,7 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     reportProgress();
     if (examination.isData())
         m_dataKeys.insert(key);
-    if (m_ownerAdvice.isEmpty())
-        m_ownerAdvice = examination.ownerAdvice();
-    if (examination.exclusion().needsWork())
+    if (exclusion.needsWork())
         m_keysNeedingWork.insert(key);
 
     // The lines of a key that proves to be the first lock replace those of caches.
@@ -590,10 +576,9 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         m_report.holderLines.clear();
     const bool isStartupLock = ProgramHold::of(m_first, key).acquisition.sentAt() < m_first.triggeredAt;
     if (!isStartupLock && (!hasOwnLock() || m_locks.contains(key)))
-        addHolderLines(
-            m_report, holderLinesOf(m_first, m_second, key, examination.exclusion().rival().lines), m_secrets);
+        addHolderLines(m_report, holderLinesOf(m_first, m_second, key, exclusion.rival().lines), m_secrets);
 
-    if (examination.exclusion().hasRunOutOfWork() && !m_otherServers.mayHaveQuorum(key.name))
+    if (exclusion.hasRunOutOfWork() && !m_otherServers.mayHaveQuorum(key.name))
         co_await context.trial.notTested(KeyExclusion::exhaustedWorkText());
 }
 

@@ -77,7 +77,7 @@ private:
     QString m_serverVersion;
     QStringList m_blockedChecks; ///< why checks that should have run did not
     bool m_hasSeenWork = false; ///< see KeyExamination::showsProtectedWork()
-    QString m_ownerAdvice; ///< of the first key that has any
+    QStringList m_ownerAdvice; ///< for each key whose exclusion a shared owner may have left undecided
     QString m_unsharedAdvice; ///< for the first possible lock whose name differs in each run
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
     QList<ProgramKey> m_possibleLocks;

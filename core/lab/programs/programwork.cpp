@@ -162,8 +162,8 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
 /// The first line of each wording.
 ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since) const
 {
-    ProgramLines found;
     QHash<QString, Sign> missing = m_signs;
+    ProgramLines found;
     for (const ProgramLine& line : trace.lines) {
         if (line.at > since && line.matchesWork && missing.remove(line.wording()))
             found.append(line);
@@ -179,9 +179,7 @@ bool ProgramWork::appearsIn(const ProgramTrace& trace, SteadyTime from, SteadyTi
 
 bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
 {
-    for (const ProgramStep& step : trace.steps) {
-        if (step.sentAt() <= from || step.sentAt() > to)
-            continue;
+    for (const ProgramSteps steps = trace.between(from, to).steps; const ProgramStep& step : steps) {
         for (const SnapshotKey& state : step.after.keys) {
             const ProgramKey key { state.database, state.name };
             const SnapshotKey* const before = step.stateBefore(key);

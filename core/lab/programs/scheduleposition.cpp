@@ -12,22 +12,20 @@ namespace lockscope {
 
 namespace {
 
-using PositionRole = SchedulePosition::Role;
-
-PositionRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key, const ProgramHold* firstHold)
+CommandRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key, const ProgramHold* firstHold)
 {
     // A result that is stored after the expiry creates the key too.
     if (step.acquires(key) && (step.isConditional || !firstHold || step.shape == firstHold->acquisition.shape))
-        return PositionRole::Attempt;
+        return CommandRole::Attempt;
     for (qsizetype i = 0; firstHold && i < firstHold->steps.size(); ++i) {
         if (firstHold->steps[i].sentAt() == step.sentAt() && firstHold->isRelease(i))
-            return PositionRole::Release;
+            return CommandRole::Release;
     }
 
     const bool onlyDeletes = step.mayDelete.contains(key.name) && !step.changes(key);
     if (step.releases(key) || onlyDeletes)
-        return PositionRole::Release;
-    return step.changes(key) || step.mayRenew.contains(key.name) ? PositionRole::Renewal : PositionRole::Read;
+        return CommandRole::Release;
+    return step.changes(key) || step.mayRenew.contains(key.name) ? CommandRole::Renewal : CommandRole::Read;
 }
 
 /// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
@@ -72,7 +70,7 @@ QByteArray holdOfPosition(const SchedulePosition& position, int holds)
 {
     const ProgramTrace& model = position.model;
     const bool isFinite = (model.exitCode || model.triggerEndedAt) && !model.signaledAt;
-    const int hold = position.earlierHolds + (position.role == PositionRole::Attempt ? 1 : 0);
+    const int hold = position.earlierHolds + (position.role == CommandRole::Attempt ? 1 : 0);
     return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
 }
 
@@ -103,7 +101,7 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
                 continue;
 
             position.isRequired
-                = position.role != PositionRole::Read && position.step().mayWrite(key) && !known.contains(write);
+                = position.role != CommandRole::Read && position.step().mayWrite(key) && !known.contains(write);
             known += { write, command, inContext, byCount };
             distinct.append(position);
         }

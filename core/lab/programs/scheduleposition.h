@@ -1,25 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programevidence.h"
+#include "lab/programs/programchecks.h"
 
 namespace lockscope {
 
+/// What a command did in its model. It names the check, and never decides whether the command is tested.
+enum class CommandRole : quint8 { Attempt, Read, Renewal, Release };
+
 /// A command on a lock, just before which another holder gets the lock. No I/O. A value.
 struct SchedulePosition {
-    /// What the command did in the model. It names the check, and never decides whether the command is tested.
-    enum class Role : quint8 { Attempt, Read, Renewal, Release };
-
     ProgramTrace model {}; ///< a run that no live holder kept from the lock
     qsizetype index = 0; ///< in the steps of the model
     QByteArray verb {}; ///< see ProgramStep::verbOn()
     int repeats = 0; ///< how often the model had sent the verb; since its signal, if followsSignal()
     int earlierHolds = 0; ///< acquisitions before the command
-    Role role = Role::Attempt;
+    CommandRole role = CommandRole::Attempt;
     bool isRequired = false; ///< no earlier position has this write
 
     [[nodiscard]] const ProgramStep& step() const { return model.steps[index]; }
     [[nodiscard]] bool followsSignal() const { return model.signaledAt && step().sentAt() > *model.signaledAt; }
+    [[nodiscard]] ProgramCheck check() const
+    {
+        const ProgramCheck late = role == CommandRole::Release ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
+        return role == CommandRole::Attempt ? ProgramCheck::Exclusion : late;
+    }
 };
 using SchedulePositions = QList<SchedulePosition>;
 

@@ -3,7 +3,6 @@
 
 #include "base/lookup.h"
 #include "lab/model/stresstext.h"
-#include "lab/programs/keyschedule.h"
 #include "lab/programs/otherlocks.h"
 #include "lab/programs/programrejection.h"
 
@@ -14,15 +13,13 @@ namespace lockscope {
 
 namespace {
 
-using JudgedRole = SchedulePosition::Role;
-
 /// Whether the refused run did all that the model does during the hold that follows the position.
 bool repeatsHoldOfModel(const ScheduleOutcome& outcome, const ProgramKey& key)
 {
-    const ProgramTrace rest = outcome.position.model.between(outcome.position.step().sentAt());
-    const ProgramStep* const release = findWhere(rest.steps, [&key](const auto& step) { return step.releases(key); });
-    const QSet<QString> activity
-        = rest.between(SteadyTime::min(), release ? release->sentAt() : SteadyTime::max()).activityBeside(key);
+    const SteadyTime start = outcome.position.step().sentAt();
+    const ProgramTrace& model = outcome.position.model;
+    const SteadyTime release = model.between(start).firstReleases().value(key, SteadyTime::max());
+    const QSet<QString> activity = model.between(start, release).activityBeside(key);
     const ProgramTrace refused = outcome.trace.between(outcome.metStep().sentAt());
     return !activity.isEmpty() && refused.acquisitionsOf(key).isEmpty()
         && refused.activityBeside(key).contains(activity);
@@ -43,7 +40,7 @@ const ScheduleOutcome* directMeetingOf(
         return &outcome;
     const QByteArray verb = outcome.harmfulStep().verbOn(key);
     return findWhere(outcomes, [&verb](const ScheduleOutcome& other) {
-        return other.position.verb == verb && other.position.role != JudgedRole::Attempt;
+        return other.position.verb == verb && other.position.role != CommandRole::Attempt;
     });
 }
 
@@ -91,7 +88,7 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
 {
     SchedulePositions failed;
     for (const ScheduleOutcome& outcome : outcomes) {
-        noteRejection(checkOfRole(outcome.position.role), outcome);
+        noteRejection(outcome.position.check(), outcome);
 
         // A command that does harm whenever it meets the other holder is blamed in its own run.
         const ScheduleOutcome* const direct = outcome.harm ? directMeetingOf(outcome, outcomes, m_key) : nullptr;
@@ -99,14 +96,14 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
         const bool isUsualHarm = outcome.harm && usualHarm && usualHarm->shape == outcome.harmfulStep().shape;
         const bool isBlamedElsewhere = direct != &outcome && (isUsualHarm || (direct && direct->harm == direct->met));
         const bool isBlamed = outcome.harm && !isBlamedElsewhere;
-        bool hasFailed = false;
-        if (outcome.position.role == JudgedRole::Attempt)
-            hasFailed = isBlamed ? judgeHarmOfAttempt(outcome) : judgeWorkOfAttempt(outcome);
+        const int convictions = m_checks.convictions();
+        if (outcome.position.role == CommandRole::Attempt)
+            isBlamed ? judgeHarmOfAttempt(outcome) : judgeWorkOfAttempt(outcome);
         else if (isBlamed)
-            hasFailed = judgeLateHarm(outcome, outcomes);
-        else if (outcome.position.role != JudgedRole::Read)
+            judgeLateHarm(outcome, outcomes);
+        else if (outcome.position.role != CommandRole::Read)
             judgeHarmlessWrite(outcome);
-        if (hasFailed)
+        if (m_checks.convictions() > convictions)
             failed.append(outcome.position);
     }
     return failed;
@@ -142,7 +139,7 @@ bool ScheduleVerdict::mayWorkAfter(const ProgramTrace& trace, SteadyTime time) c
         || trace.between(time).activityBeside(m_key).intersects(omitted);
 }
 
-bool ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
+void ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
 {
     const int earlierHolds = outcome.position.earlierHolds;
     const std::optional<ProgramWork> work = earlierHolds > 0
@@ -156,13 +153,12 @@ bool ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
         m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, sighting);
     else if (sighting.kind != WorkSighting::Kind::Absent || repeatsHoldOfModel(outcome, m_key))
         m_exclusion.noteRepeatedWork();
-    return sighting.kind == WorkSighting::Kind::Done;
 }
 
 // The other holder's token has a later time and another host name, which a real successor's may not have.
 void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
 {
-    const ProgramCheck check = checkOfRole(outcome.position.role);
+    const ProgramCheck check = outcome.position.check();
     const bool hasTime = mayHoldTime(m_hold.token());
     const bool sharesToken = hasTime ? m_hold.ttl() && m_hold.token().dump == m_twin.token().dump
                                      : m_exclusion.otherHolder().isNamedAfterHost();
@@ -205,25 +201,24 @@ bool ScheduleVerdict::isLostSwap(const ScheduleOutcome& outcome)
     return true;
 }
 
-bool ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
+void ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
 {
     constexpr ProgramCheck check = ProgramCheck::Exclusion;
     const ProgramStep& harm = outcome.harmfulStep();
     const std::optional<ProgramStep>& usualHarm = m_exclusion.refusal()->harm;
     const LockStart start = outcome.position.model.start;
     const bool isStale = start == LockStart::Stale || start == LockStart::Expiring;
-    if (isStale ? isLostSwap(outcome) : usualHarm && usualHarm->shape == harm.shape)
-        return false;
-    if (isStale ? harm.harmToHolder(m_key) == LockHarm::TtlChanged : !harm.followsRead)
+    if (start != LockStart::Free ? isLostSwap(outcome) : usualHarm && usualHarm->shape == harm.shape)
+        return;
+    if (!harm.followsRead && (start == LockStart::Free || harm.harmToHolder(m_key) == LockHarm::TtlChanged))
         return judgeHarmOfRefusedRun(outcome);
 
     const WorkSighting sighting = m_work.after(outcome.trace, harm.sentAt());
     const bool mayBeCache
         = start == LockStart::Free && outcome.position.earlierHolds == 0 && sighting.kind != WorkSighting::Kind::Done;
-    if (mayBeCache || acquiresNewLock(outcome.trace, m_context.createdKeys)) {
-        excuse(check, outcome, StressText::tr("Another lock may protect this command, or the key may be a cache."));
-        return false;
-    }
+    if (mayBeCache || acquiresNewLock(outcome.trace, m_context.createdKeys))
+        return excuse(
+            check, outcome, StressText::tr("Another lock may protect this command, or the key may be a cache."));
 
     if (const std::optional<ProgramStep> read = stepBeforeMeeting(outcome, m_key))
         m_checks.noteCommands(programA,
@@ -236,11 +231,10 @@ bool ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
     else
         m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programB)));
     m_checks.convict(check, isStale ? Mistake::TakeoverNotAtomic : Mistake::AcquisitionNotAtomic);
-    return true;
 }
 
 // The other holder is no real process, so a run that examines the lock may rightly find it abandoned.
-bool ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
+void ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
 {
     constexpr ProgramCheck check = ProgramCheck::RefusedAttempt;
     const ProgramStep& harm = outcome.harmfulStep();
@@ -254,11 +248,10 @@ bool ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
     const bool isHoldersCode = m_hold.shapesOfRun.contains(harm.shape);
     const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= *m_hold.ttl();
     const bool mayBeRepair = harm.stateBefore(m_key)->ttlMs < 0 && hasRead;
-    if (isOnlyCleanedUp() || hasOutwaitedTtl || mayBeRepair || !(isUnconditional || (isHoldersCode && !takesOver))) {
-        excuse(check, outcome,
-            isOnlyCleanedUp() ? cleanupText() : StressText::tr("The refused run may have found that holder dead."));
-        return false;
-    }
+    if (isOnlyCleanedUp())
+        return excuse(check, outcome, cleanupText());
+    if (hasOutwaitedTtl || mayBeRepair || !(isUnconditional || (isHoldersCode && !takesOver)))
+        return excuse(check, outcome, StressText::tr("The refused run may have found that holder dead."));
 
     m_checks.noteAcquisition(programA, m_hold.acquisition);
     m_checks.noteRefusal(programB, outcome.metStep());
@@ -266,7 +259,6 @@ bool ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
         m_checks.noteCommands(programB, StressText::tr("%1 sends further commands."), { harm });
     m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programA)));
     m_checks.convict(check, harm.releases(m_key) ? Mistake::ReleasesAfterRefusal : Mistake::AttemptHarmsHolder);
-    return true;
 }
 
 bool ScheduleVerdict::isLease() const
@@ -304,11 +296,11 @@ bool ScheduleVerdict::isMarkerWrite(const SchedulePosition& write)
         && (!hasSameOwnerName(m_hold.token(), m_twin.token()) || m_exclusion.otherHolder().isNamedAfterHost());
     const bool mayWorkLater = hasOwner && !m_hold.hasExited && !model.triggerEndedAt;
     const SteadyTime writtenAt = write.step().sentAt();
-    if (isLease() || write.role == JudgedRole::Release || mayWorkLater
+    if (isLease() || write.role == CommandRole::Release || mayWorkLater
         || worksBetween(model, writtenAt, SteadyTime::max()))
         return false;
 
-    noteMarker(checkOfRole(write.role), hasOwner || mayWorkAfter(model, writtenAt));
+    noteMarker(write.check(), hasOwner || mayWorkAfter(model, writtenAt));
     return true;
 }
 
@@ -323,14 +315,14 @@ void ScheduleVerdict::noteMarker(ProgramCheck check, bool mayBeLock)
         m_checks.skip(check, text);
 }
 
-bool ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes)
+void ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes)
 {
     const ProgramStep& harm = outcome.harmfulStep();
     const ScheduleOutcome* const direct = directMeetingOf(outcome, outcomes, m_key);
-    const bool isRelease = direct ? direct->position.role == JudgedRole::Release : harm.releases(m_key);
+    const bool isRelease = direct ? direct->position.role == CommandRole::Release : harm.releases(m_key);
     const ProgramCheck check = isRelease ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
     if (direct && isMarkerWrite(direct->position))
-        return false;
+        return;
 
     // A key that was released, or that had a shorter TTL at first, can pass to another holder within its period.
     const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
@@ -344,11 +336,10 @@ bool ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<
     else if (harm.mayReadClock)
         excuse(check, outcome, StressText::tr("The result may depend on the time that the lab skipped."));
     else
-        return convictOfLateHarm(check, outcome, outcomes);
-    return false;
+        convictOfLateHarm(check, outcome, outcomes);
 }
 
-bool ScheduleVerdict::convictOfLateHarm(
+void ScheduleVerdict::convictOfLateHarm(
     ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes)
 {
     const ProgramStep& harm = outcome.harmfulStep();
@@ -361,7 +352,8 @@ bool ScheduleVerdict::convictOfLateHarm(
 
     // A read is a comparison only if a run that reads the other holder's token omits the write.
     const auto omitsWrite = [&](const ScheduleOutcome& other) {
-        return other.position.verb == previous->verbOn(m_key) && other.position.role == JudgedRole::Read && !other.harm;
+        return other.position.verb == previous->verbOn(m_key) && other.position.role == CommandRole::Read
+            && !other.harm;
     };
     const bool hasCompared
         = isDirect && previous && !previous->mayWrite(m_key) && std::ranges::any_of(outcomes, omitsWrite);
@@ -385,7 +377,7 @@ bool ScheduleVerdict::convictOfLateHarm(
     const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
     const Mistake mistake = sharesToken && !isBlind ? Mistake::SharedToken : (hasCompared ? separate : unchecked);
     MistakeText text = explainMistake(mistake, {});
-    if (!isDirect && !isBlind && !sharesToken && outcome.position.role == JudgedRole::Read)
+    if (!isDirect && !isBlind && !sharesToken && outcome.position.role == CommandRole::Read)
         text = { StressText::tr(
                      "The program accepts whatever token it finds in Redis, so it changes the next holder's lock."),
             StressText::tr("Keep the token that the acquisition wrote, and compare the lock with that token.") };
@@ -394,7 +386,6 @@ bool ScheduleVerdict::convictOfLateHarm(
             + StressText::tr(
                 "Every holder writes the same value, so also generate a unique, random token for each acquisition.");
     m_checks.convict(check, mistake, text);
-    return true;
 }
 
 } // namespace lockscope

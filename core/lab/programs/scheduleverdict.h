@@ -23,13 +23,11 @@ public:
     SchedulePositions judge(const QList<ScheduleOutcome>& outcomes);
 
 private:
-    // These return whether a check has failed.
-    bool judgeWorkOfAttempt(const ScheduleOutcome& outcome);
-    bool judgeHarmOfAttempt(const ScheduleOutcome& outcome);
-    bool judgeHarmOfRefusedRun(const ScheduleOutcome& outcome);
-    bool judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
-    bool convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
-
+    void judgeWorkOfAttempt(const ScheduleOutcome& outcome);
+    void judgeHarmOfAttempt(const ScheduleOutcome& outcome);
+    void judgeHarmOfRefusedRun(const ScheduleOutcome& outcome);
+    void judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
+    void convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
     void judgeHarmlessWrite(const ScheduleOutcome& outcome);
     void noteRejection(ProgramCheck check, const ScheduleOutcome& outcome);
     /// Reports a write that may change any holder's key, and returns whether it is one.

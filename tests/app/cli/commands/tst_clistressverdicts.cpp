@@ -548,11 +548,11 @@ void CliStressVerdictsTest::addLaterHolds()
     const auto row = [&stage](const char* name, const QByteArray& later, const char* verdict, const char* phrase) {
         addRow(name, "--work=done", QByteArray(stage + later).constData(), verdict, phrase);
     };
-    row("the third hold ignores its refusal", stage + "acquire; echo done; release", "4 exclusion", "");
+    row("the third hold ignores its refusal", stage + "acquire; echo done; release", "4 exclusion acquire_error", "");
     row("the second hold has a constant token", "token=busy;" + stage, "4 late_release", "the same token");
     row("the second hold opens on errors", "acquire || [[ $reply == -* ]] || exit; echo done; release",
         "4 acquire_error", "");
-    row("the second hold writes despite its refusal", "acquire; r RPUSH mail 1; release", "0", "does not stop");
+    row("the second hold writes despite its refusal", "acquire; r RPUSH mail 1; release", "0", "A refused run repeats");
     row("the second hold has no TTL", "r SETNX $key $token; [[ $reply == :1 ]] || exit; r EXPIRE $key 60; release", "0",
         "Redis never expires");
     row("a second lock refuses nobody",
@@ -571,6 +571,8 @@ void CliStressVerdictsTest::addStarts()
         "4 exclusion", "finds the lock free");
     row("a waiter ignores its second refusal", "r EXISTS $key; [[ $reply == :0 ]] || exit; acquire", "4 exclusion", "");
     row("a waiter acquires the freed key", "r EXISTS $key; [[ $reply == :0 ]] && acquire || exit", "0", "no mistake");
+    row("a waiter swaps the freed key and stands down",
+        "r EXISTS $key; [[ $reply == :0 ]] || exit; r GETSET $key $token; [[ $reply ]] && exit", "0", "stands down");
     row("work beside a freed key", "r EXISTS $key; [[ $reply == :0 ]] || exit", "1", "without the lock");
     row("takeover of a lock with little TTL", "r TTL $key; [[ $reply == :? ]] && r DEL $key && acquire || exit",
         "4 exclusion", "finds the lock stale");
@@ -632,10 +634,10 @@ void CliStressVerdictsTest::addRemarks()
         "redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token; done; release",
         "A run whose renewal");
     row("only the report of the lock is omitted", "", "acquire && echo lock acquired; echo mailed; release",
-        "A refused run makes the same");
+        "A refused run repeats");
     row("an excuse for the work", work,
         "acquire || r SET waiting:$run 1 NX EX 9; [[ $reply == +OK ]] || exit; echo done; release",
-        "A run that is refused the lock prints");
+        "A refused run repeats");
     row("the date as the token", work, "token=2031-04-06; acquire && { echo done; release; }", "Two runs wrote");
     row("the work outlasts a lock that is never released", work,
         "r SET $key $token NX PX 300; [[ $reply == +OK ]] || exit; echo done; sleep 0.4; echo done",
