@@ -12,7 +12,7 @@ namespace lockscope {
 
 namespace {
 
-/// The other holder keeps its usual TTL if that is longer, because a renewal may depend on the TTL that it finds.
+/// The other holder has the model's TTL if that is longer, because a renewal may depend on the TTL that it finds.
 constexpr Milliseconds shortestOtherTtl { 5000 };
 /// How much later than its model a run may act on what it has read.
 constexpr Milliseconds delayedReadMargin { 1500 };
@@ -97,14 +97,15 @@ Task<QString> KeySchedule::offer(LockStart start, QList<ProgramTrace>& models)
     co_return QString();
 }
 
-// Only a write that the refused run did not make is due to the start. A first TTL repairs a lock and takes nothing.
+// Only a write that the refused run did not make is due to the start. A repaired TTL or an expiry is no takeover.
 bool KeySchedule::takesOver(const ProgramTrace& trace) const
 {
     return std::ranges::any_of(trace.stepsOn(m_key), [&](const ProgramStep& step) {
         const auto isAlike
             = [&step](const ProgramStep& other) { return other.shape == step.shape && other.hasWritten(); };
-        const bool isRepair = trace.start == LockStart::Expiring && step.harmToHolder(m_key) == LockHarm::TtlChanged;
-        return step.hasWritten() && !isRepair && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
+        const bool replaces = step.harms(m_key) && step.harmToHolder(m_key) != LockHarm::TtlChanged;
+        const bool takes = trace.start == LockStart::Expiring ? replaces : step.hasWritten();
+        return takes && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
     });
 }
 

@@ -192,7 +192,10 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
     };
     const bool isShared = std::ranges::any_of(m_context.first.steps, leavesUsual)
         && std::ranges::any_of(m_context.second.steps, leavesUsual) && m_hold.token().dump != m_twin.token().dump;
-    co_await write(withTtlOfAtLeast(isShared ? *usual : m_lock, shortestTtl), refresh);
+    SnapshotKey lock = isShared ? *usual : m_lock;
+    if (usual && usual->ttlMs >= 0 && lock.ttlMs >= 0)
+        lock.ttlMs = usual->ttlMs;
+    co_await write(withTtlOfAtLeast(lock, shortestTtl), refresh);
     co_await m_context.trial.sleep(expirySeparation);
 }
 

@@ -27,8 +27,8 @@ public:
     /// Whether only the host name tells the program's holders apart.
     [[nodiscard]] bool isNamedAfterHost() const;
 
-    /// Writes the keys of a live holder. A lock that has a TTL gets at least `shortestTtl`. The lock has the value
-    /// of `usual`, a state in an undisturbed run, if holders share that value but not their first one.
+    /// Writes the keys of a live holder. A lock that has a TTL gets at least `shortestTtl`. `usual` is the lock in an
+    /// undisturbed run. It lends its TTL, and also its value if holders share that value but not their first one.
     Task<> place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual = nullptr);
     /// Writes `lock` and its companions as they are long afterward. With `isAlive`, the value names a live process.
     /// `lock` must come from another run than the live holder's.

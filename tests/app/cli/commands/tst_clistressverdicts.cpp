@@ -597,6 +597,11 @@ void CliStressVerdictsTest::addHiddenWrites()
         "ARGV[1]) and redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token $force; [[ $reply == :1 ]] || exit; done;"
         "echo done; release",
         "4 late_renewal", "");
+    addRow("a renewal depends on the TTL", work,
+        "acquire || exit; echo done; r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and "
+        "redis.call('EXPIRE', KEYS[1], 10)\" 1 $key $token;"
+        "r EVAL \"return redis.call('TTL', KEYS[1]) < 20 and redis.call('EXPIRE', KEYS[1], 60)\" 1 $key; release",
+        "4 late_renewal", "");
     addRow("a blind fallback after retries", work,
         "acquire || exit; echo done; for _ in 1 2 3 4 5; do release; [[ $reply == :1 ]] && exit; done; r DEL $key",
         "4 late_release", "");
