@@ -8,7 +8,6 @@
 #include "base/text/urlpasswords.h"
 #include "lab/model/stresstext.h"
 
-#include <algorithm>
 #include <array>
 #include <utility>
 
