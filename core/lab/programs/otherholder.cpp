@@ -86,7 +86,7 @@ QHash<ProgramKey, SnapshotKey> keysWrittenWithLock(const ProgramHold& hold)
     QHash<ProgramKey, SnapshotKey> written;
     const ProgramSteps steps = hold.earlier + ProgramSteps { hold.acquisition } + hold.steps;
     for (const ProgramStep& step : steps) {
-        for (const QList<SnapshotKey> states = step.after.keys + step.stored; const SnapshotKey& state : states) {
+        for (const SnapshotKey& state : step.after.keys) {
             const ProgramKey key { state.database, state.name };
             const bool isOtherLock = step.isConditional && step.acquires(key) && !step.names(hold.key);
             const bool isInTime = step.sentAt() < hold.releasedAt() && !written.contains(key);
@@ -192,7 +192,10 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
     };
     const bool isShared = std::ranges::any_of(m_context.first.steps, leavesUsual)
         && std::ranges::any_of(m_context.second.steps, leavesUsual) && m_hold.token().dump != m_twin.token().dump;
-    co_await write(withTtlOfAtLeast(isShared ? *usual : m_lock, shortestTtl), refresh);
+    SnapshotKey lock = isShared ? *usual : m_lock;
+    if (usual && usual->ttlMs >= 0 && lock.ttlMs >= 0)
+        lock.ttlMs = usual->ttlMs;
+    co_await write(withTtlOfAtLeast(lock, shortestTtl), refresh);
     co_await m_context.trial.sleep(expirySeparation);
 }
 

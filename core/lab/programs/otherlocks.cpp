@@ -15,27 +15,15 @@ bool isNumberWord(const QByteArray& word)
     return isNumber;
 }
 
-bool sendsIncrement(const ProgramStep& step, const ProgramKey& key)
-{
-    const auto increments = [&key](const auto& command) {
-        const QByteArray& name = command->words.constFirst();
-        return (name.startsWith("INCR") || name.startsWith("DECR")) && command->words.value(1) == key.name;
-    };
-    return step.names(key) && std::ranges::any_of(step.commands, increments);
-}
-
 /// A sliding window also drops members, but only in the step that adds one.
-bool givesKeyBack(const ProgramStep& step, const ProgramKey& key)
-{
-    const SnapshotKey* const before = step.stateBefore(key);
-    const SnapshotKey* const after = step.stateAfter(key);
-    return step.releases(key) || (before && after && after->parts.size() < before->parts.size());
-}
-
 bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramKey& key)
 {
-    return std::ranges::any_of(
-        trace.steps, [&](const ProgramStep& later) { return later.sentAt() > time && givesKeyBack(later, key); });
+    return std::ranges::any_of(trace.steps, [&](const ProgramStep& step) {
+        const SnapshotKey* const before = step.stateBefore(key);
+        const SnapshotKey* const after = step.stateAfter(key);
+        const bool dropsMember = before && after && after->parts.size() < before->parts.size();
+        return step.sentAt() > time && (step.releases(key) || dropsMember);
+    });
 }
 
 std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
@@ -58,32 +46,33 @@ std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
 /// Whether the run deletes the key after `write`, or prints its work while the key has a TTL.
 bool isUsedLikeLock(const ProgramTrace& trace, const ProgramStep& write, const ProgramKey& key)
 {
-    const auto deletes = [&](const ProgramStep& step) {
-        return step.sentAt() > write.sentAt() && step.names(key) && step.mayDelete.contains(key.name);
-    };
-    const auto isLaterWork = [&write](const ProgramLine& line) { return line.matchesWork && line.at > write.sentAt(); };
+    const ProgramTrace later = trace.between(write.sentAt());
+    const auto deletes = [&](const ProgramStep& step) { return step.names(key) && step.mayDelete.contains(key.name); };
     const auto setsTtl = [](const QByteArray& word) {
         const QByteArray option = word.toUpper();
         return option == "EX" || option == "PX" || option.endsWith("SETEX");
     };
 
     const bool coversWork
-        = std::ranges::any_of(write.words(), setsTtl) && std::ranges::any_of(trace.lines, isLaterWork);
-    return coversWork || std::ranges::any_of(trace.steps, deletes);
+        = std::ranges::any_of(write.words(), setsTtl) && std::ranges::any_of(later.lines, &ProgramLine::matchesWork);
+    return coversWork || std::ranges::any_of(later.steps, deletes);
 }
 
 } // namespace
 
 bool isProgramCounter(const ProgramTrace& trace, const ProgramKey& key)
 {
-    const auto countsInScript = [&](const ProgramStep& step) {
+    const auto increments = [&key](const auto& command) {
+        const QByteArray& name = command->words.constFirst();
+        return (name.startsWith("INCR") || name.startsWith("DECR")) && command->words.value(1) == key.name;
+    };
+    return std::ranges::any_of(trace.stepsOn(key), [&](const ProgramStep& step) {
         const SnapshotKey* const state = step.stateAfter(key);
         const bool writesNumber = step.mayCompare && state && state->type == "string" && step.hasWritten()
             && isNumberWord(state->parts.value(0)) && !mayHoldTime(*state);
-        return writesNumber && !isGivenBackAfter(trace, step.sentAt(), key);
-    };
-    return std::ranges::any_of(
-        trace.steps, [&](const ProgramStep& step) { return sendsIncrement(step, key) || countsInScript(step); });
+        return std::ranges::any_of(step.commands, increments)
+            || (writesNumber && !isGivenBackAfter(trace, step.sentAt(), key));
+    });
 }
 
 bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key)

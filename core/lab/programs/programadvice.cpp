@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programadvice.h"
 
+#include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
@@ -59,13 +60,6 @@ QString adapterAdviceText()
         StressText::tr("To test the lock's code by itself, write an adapter."));
 }
 
-QString sameJobAdviceText()
-{
-    return StressText::tr("The lab cannot test a key that differs in each run, such as one lock for each job or tick. "
-                          "Give every run the same job, for example with a fixed ID in the command or the request.")
-        + u' ' + adapterAdviceText();
-}
-
 /// Null if there is none. A script may only look at a key that a later command writes.
 const ProgramStep* findVainAttempt(const ProgramTrace& trace)
 {
@@ -75,10 +69,9 @@ const ProgramStep* findVainAttempt(const ProgramTrace& trace)
             written.insert({ step.database, step.mayRenew.first() });
     }
 
-    const auto attempt = std::ranges::find_if(trace.steps, [&written](const ProgramStep& step) {
+    return findWhere(trace.steps, [&written](const ProgramStep& step) {
         return isVainAttempt(step) && !written.contains({ step.database, step.keys.first() });
     });
-    return attempt == trace.steps.end() ? nullptr : &*attempt;
 }
 
 /// The source of a script that the run has loaded, or else `word` itself.
@@ -140,11 +133,9 @@ QString missingLockText(const ProgramTrace& trace)
             + (trace.connectedAt ? QString() : QString(u' ' + missingLockText({})));
     if (!trace.connectedAt)
         return StressText::tr("The program did not connect to the private server.") + u' '
-            + textForProgram(
-                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
-                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port."),
-                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
-                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”."));
+            + StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
+                             "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use %1.")
+                  .arg(textForProgram(QStringLiteral("--redis-port"), StressText::tr("“Redis port”")));
 
     if (attempt)
         return StressText::tr(
@@ -181,18 +172,17 @@ QString invisibleLockText()
         + u' ' + adapterAdviceText();
 }
 
-QString unsharedKeysText(const ProgramTrace& second)
+QString unsharedKeysText(const ProgramTrace& second, const QByteArray& key)
 {
-    QString text = StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.");
-    if (second.createdKeys().isEmpty() && second.readThenSetKeys().isEmpty())
+    const QString text = key.isEmpty()
+        ? StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.")
+        : StressText::tr("Only one run acquired %1, so the runs never compete for it.").arg(programKeyText(key));
+    if (second.acquiredKeys().isEmpty())
         return text;
-    return text + u' ' + sameJobAdviceText();
-}
-
-QString unsharedKeyText(const ProgramKey& key)
-{
-    return StressText::tr("Only one run acquired %1, so the runs never compete for it.").arg(programKeyText(key.name))
-        + u' ' + sameJobAdviceText();
+    return text + u' '
+        + StressText::tr("The lab cannot test a key that differs in each run, such as one lock for each job or tick. "
+                         "Give every run the same job, for example with a fixed ID in the command or the request.")
+        + u' ' + adapterAdviceText();
 }
 
 QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config)

@@ -3,6 +3,8 @@
 
 #include "base/lookup.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <utility>
 
@@ -10,22 +12,20 @@ namespace lockscope {
 
 namespace {
 
-using PositionRole = SchedulePosition::Role;
-
-PositionRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key, const ProgramHold* firstHold)
+CommandRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key, const ProgramHold* firstHold)
 {
     // A result that is stored after the expiry creates the key too.
     if (step.acquires(key) && (step.isConditional || !firstHold || step.shape == firstHold->acquisition.shape))
-        return PositionRole::Attempt;
+        return CommandRole::Attempt;
     for (qsizetype i = 0; firstHold && i < firstHold->steps.size(); ++i) {
         if (firstHold->steps[i].sentAt() == step.sentAt() && firstHold->isRelease(i))
-            return PositionRole::Release;
+            return CommandRole::Release;
     }
 
     const bool onlyDeletes = step.mayDelete.contains(key.name) && !step.changes(key);
     if (step.releases(key) || onlyDeletes)
-        return PositionRole::Release;
-    return step.changes(key) || step.mayRenew.contains(key.name) ? PositionRole::Renewal : PositionRole::Read;
+        return CommandRole::Release;
+    return step.changes(key) || step.mayRenew.contains(key.name) ? CommandRole::Renewal : CommandRole::Read;
 }
 
 /// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
@@ -57,17 +57,12 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
     return positions;
 }
 
-/// The arguments that may be options. Any other number may count or measure something.
-QSet<QByteArray> argumentsOfModel(const ProgramTrace& model, const ProgramKey& key)
+/// The arguments that look like options. Longer words and other numbers are mostly tokens, counts or times.
+QByteArray optionsOfStep(const ProgramStep& step)
 {
-    QSet<QByteArray> arguments;
-    for (const ProgramSteps steps = model.stepsOn(key); const ProgramStep& step : steps) {
-        for (const QByteArrayList words = step.words(); const QByteArray& word : words) {
-            if (word.toDouble() <= 1 && !step.keys.contains(word))
-                arguments.insert(word);
-        }
-    }
-    return arguments;
+    static const QRegularExpression option(QStringLiteral("^(?:[01]?|[[:alpha:]_]{1,8})$"));
+    const auto isOption = [](const QByteArray& word) { return QString::fromLatin1(word).contains(option); };
+    return itemsWhere(step.words(), isOption).join(' ');
 }
 
 /// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
@@ -75,7 +70,7 @@ QByteArray holdOfPosition(const SchedulePosition& position, int holds)
 {
     const ProgramTrace& model = position.model;
     const bool isFinite = (model.exitCode || model.triggerEndedAt) && !model.signaledAt;
-    const int hold = position.earlierHolds + (position.role == PositionRole::Attempt ? 1 : 0);
+    const int hold = position.earlierHolds + (position.role == CommandRole::Attempt ? 1 : 0);
     return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
 }
 
@@ -83,7 +78,6 @@ QByteArray holdOfPosition(const SchedulePosition& position, int holds)
 
 SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
 {
-    const QSet<QByteArray> constants = argumentsOfModel(models.value(0), key) & argumentsOfModel(models.value(1), key);
     SchedulePositions distinct;
     QSet<QByteArray> known;
     for (const ProgramTrace& model : models) {
@@ -91,12 +85,10 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
         QByteArray previous;
         for (const SchedulePositions all = commandsOfModel(model, key); SchedulePosition position : all) {
             const SnapshotKey* const held = position.step().stateBefore(key);
-            QByteArrayList arguments = position.step().words();
-            arguments.removeIf([&constants](const QByteArray& word) { return !constants.contains(word); });
             const QByteArray write
                 = position.verb + QByteArray::number(int(position.role)) + (held && held->ttlMs < 0 ? "!" : "");
-            const QByteArray command
-                = write + arguments.join(' ') + holdOfPosition(position, holds) + QByteArray::number(int(model.start));
+            const QByteArray command = write + optionsOfStep(position.step()) + holdOfPosition(position, holds)
+                + QByteArray::number(int(model.start));
             const QByteArray inContext = previous + '>' + command;
             const QByteArray byCount = command + '#' + QByteArray::number(position.repeats);
             const bool isRepetition
@@ -109,7 +101,7 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
                 continue;
 
             position.isRequired
-                = position.role != PositionRole::Read && position.step().mayWrite(key) && !known.contains(write);
+                = position.role != CommandRole::Read && position.step().mayWrite(key) && !known.contains(write);
             known += { write, command, inContext, byCount };
             distinct.append(position);
         }
