@@ -28136,10 +28136,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>各次运行没有获取相同的键，因此不会争用锁。</translation>
     </message>
     <message>
-        <source>Only %1 of the %2 possible locks were tested. Select the others with --match.</source>
-        <translation>%2 个疑似锁中只测试了 %1 个。请用 --match 选择其余的键。</translation>
-    </message>
-    <message>
         <source>The program did not connect to the private server.</source>
         <translation>程序没有连接到私有服务器。</translation>
     </message>
@@ -28272,20 +28268,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>未持有锁的运行输出了“%1”，但其输出与持有者不同，因此可能并未执行工作。</translation>
     </message>
     <message>
-        <source>The run was ended before it released this key. If the key is a lock, raise --duration.</source>
-        <translation>运行在释放此键之前已被终止。如果此键是锁，请增大 --duration。</translation>
-    </message>
-    <message>
         <source>no reply</source>
         <translation>无响应</translation>
     </message>
     <message>
         <source>The program acquired no lock after the trigger. Make sure that the trigger fails until the service is ready, as curl --fail does, and that its request leads to a lock.</source>
         <translation>触发命令执行后，程序未获取任何锁。请确保触发命令在服务就绪前会失败（如 curl --fail），并且其请求会用到锁。</translation>
-    </message>
-    <message>
-        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port.</source>
-        <translation>程序可能在使用真实服务器，因此未再次运行。请让程序读取 REDIS_URL 或 REDIS_HOST 和 REDIS_PORT，在参数中加入 {url}，或使用 --redis-port。</translation>
     </message>
     <message>
         <source>The program never acquires %1, even on an empty server. Check its command and the reply.</source>
@@ -28334,22 +28322,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The trigger failed with exit code %1, and the program tried no lock for it. Check the trigger&apos;s command and address.</source>
         <translation>触发命令失败，退出码为 %1，程序也未因此尝试获取锁。请检查触发命令及其地址。</translation>
-    </message>
-    <message>
-        <source>The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work.</source>
-        <translation>键 %1 的用法类似缓存。如果它是锁，请将其完整名称传给 --match，并使用 --work。</translation>
-    </message>
-    <message>
-        <source>The program reads %1 and then sets it. Only a line that matches --work can show whether this key is a lock or a cache.</source>
-        <translation>程序先读取再设置 %1。只有匹配 --work 的输出行才能表明此键是锁还是缓存。</translation>
-    </message>
-    <message>
-        <source>The second run did not repeat the line that matched --work. Make sure that every run has the same work to do.</source>
-        <translation>第二次运行未再输出匹配 --work 的行。请确保每次运行都有相同的工作可做。</translation>
-    </message>
-    <message>
-        <source>No line matched --work after the program had acquired a lock.</source>
-        <translation>程序获取锁之后，没有输出行匹配 --work。</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -28452,10 +28424,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>第一次运行已获取锁，且仍在运行。如果程序不会退出，请用 --duration 结束每次运行，例如 --duration 10s。</translation>
     </message>
     <message>
-        <source>Only %1 was tested, which belongs to the queue library. Make sure that a job takes the program&apos;s own lock, or name this key with --match.</source>
-        <translation>只测试了 %1，而它属于队列组件。请确保有任务获取程序自己的锁，或用 --match 指定此键。</translation>
-    </message>
-    <message>
         <source>The first run acquired %1, but later runs missed it. If that is intended, exclude the key with --ignore. %2</source>
         <translation>第一次运行获取了 %1，但之后的运行都没有获取。如果这是预期行为，请用 --ignore 排除该键。%2</translation>
     </message>
@@ -28480,14 +28448,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 会干扰服务器，只允许在沙盒中使用</translation>
     </message>
     <message>
-        <source>The run was ended before it released this key. If the key is a lock, raise “Run for”.</source>
-        <translation>该次运行在释放此键之前就被结束了。如果此键是锁，请增大“运行时长”。</translation>
-    </message>
-    <message>
-        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”.</source>
-        <translation>它可能在使用真实服务器，因此没有再次运行。请让它读取 REDIS_URL 或 REDIS_HOST 和 REDIS_PORT，在其参数中加入 {url}，或设置“Redis 端口”。</translation>
-    </message>
-    <message>
         <source>If this key is not meant as a lock, add %1 to “Ignore”.</source>
         <translation>如果此键并非用作锁，请将 %1 加入“忽略”。</translation>
     </message>
@@ -28498,30 +28458,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The first run had acquired a lock, and was still running. If the program does not exit, set “Run for”, for example to 10 s.</source>
         <translation>第一次运行已获取锁且仍在运行。如果程序不会退出，请设置“运行时长”，例如 10 秒。</translation>
-    </message>
-    <message>
-        <source>Only %1 of the %2 possible locks were tested. Enter the others in “Match”.</source>
-        <translation>%2 个疑似锁中只测试了 %1 个。请在“匹配”中输入其余的键。</translation>
-    </message>
-    <message>
-        <source>The key %1 is used like a cache. If it is a lock, enter its full name in “Match”, and fill in “Work”.</source>
-        <translation>键 %1 的用法像缓存。如果它是锁，请在“匹配”中输入其完整名称，并填写“工作”。</translation>
-    </message>
-    <message>
-        <source>The program reads %1 and then sets it. Only a line that matches “Work” can show whether this key is a lock or a cache.</source>
-        <translation>程序先读取 %1，然后设置它。只有与“工作”匹配的行才能表明此键是锁还是缓存。</translation>
-    </message>
-    <message>
-        <source>The second run did not repeat the line that matched “Work”. Make sure that every run has the same work to do.</source>
-        <translation>第二次运行没有再次输出与“工作”匹配的行。请确保每次运行要做的工作相同。</translation>
-    </message>
-    <message>
-        <source>No line matched “Work” after the program had acquired a lock.</source>
-        <translation>程序获取锁之后，没有任何行与“工作”匹配。</translation>
-    </message>
-    <message>
-        <source>Only %1 was tested, which belongs to the queue library. Make sure that a job takes the program&apos;s own lock, or enter this key in “Match”.</source>
-        <translation>只测试了 %1，而它属于队列组件。请确保任务会获取程序自己的锁，或在“匹配”中输入此键。</translation>
     </message>
     <message>
         <source>The first run acquired %1, but later runs missed it. If that is intended, add the key to “Ignore”. %2</source>
@@ -28748,14 +28684,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>获取 %1 被拒绝的运行没有省略持有者的任何输出行或其他写入，因此实验室无法判断该锁是否能阻止工作。</translation>
     </message>
     <message>
-        <source>If &quot;%1&quot; shows the work, pass it to --work.</source>
-        <translation>如果“%1”表示工作已完成，请将它传给 --work。</translation>
-    </message>
-    <message>
-        <source>If &quot;%1&quot; shows the work, enter it in “Work”.</source>
-        <translation>如果“%1”表示工作已完成，请将它填入“工作”。</translation>
-    </message>
-    <message>
         <source>The check %1 failed once for %2, and later runs did not repeat that. Make sure that every run has the same work to do.</source>
         <translation>%2 的检查 %1 失败了一次，而之后的运行没有重现。请确保每次运行都有相同的工作可做。</translation>
     </message>
@@ -28832,20 +28760,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>程序只在出错后发送该命令，而此时 %1 可能由另一次运行持有。</translation>
     </message>
     <message>
-        <source>A refused run prints the work</source>
-        <translation>被拒绝的运行仍输出了工作行</translation>
-    </message>
-    <message>
-        <source>A run that is refused the lock prints &quot;%1&quot;. That may be harmless, for example if another lock protects the work.</source>
-        <translation>未获得锁的运行输出了“%1”。这可能无害，例如工作由另一把锁保护时。</translation>
-    </message>
-    <message>
         <source>A refusal does not stop the program</source>
         <translation>被拒绝后程序没有停止</translation>
-    </message>
-    <message>
-        <source>A refused run makes the same writes or prints the same lines as a holder. The program ignores the refusal, or the lock protects something else.</source>
-        <translation>被拒绝的运行与持有者进行了相同的写入或输出了相同的行。程序忽略了拒绝，或者这把锁保护的是别的内容。</translation>
     </message>
     <message>
         <source>The pattern of the work backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
@@ -28874,6 +28790,62 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Any run can change the key</source>
         <translation>任何运行都能修改该键</translation>
+    </message>
+    <message>
+        <source>A refused run repeats a holder&apos;s writes or lines. The program ignores the refusal, or something else protects that work, such as another lock.</source>
+        <translation>被拒绝的运行重复了持有者的写入或输出行。程序忽略了拒绝，或者这项工作另有保护，例如另一把锁。</translation>
+    </message>
+    <message>
+        <source>The run was ended before it released this key. If the key is a lock, raise %1.</source>
+        <translation>运行在释放此键之前已被终止。如果此键是锁，请增大 %1。</translation>
+    </message>
+    <message>
+        <source>“Run for”</source>
+        <translation>“运行时长”</translation>
+    </message>
+    <message>
+        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use %1.</source>
+        <translation>程序可能在使用真实服务器，因此未再次运行。请让程序读取 REDIS_URL 或 REDIS_HOST 和 REDIS_PORT，在参数中加入 {url}，或使用 %1。</translation>
+    </message>
+    <message>
+        <source>“Redis port”</source>
+        <translation>“Redis 端口”</translation>
+    </message>
+    <message>
+        <source>“Match”</source>
+        <translation>“匹配”</translation>
+    </message>
+    <message>
+        <source>“Work”</source>
+        <translation>“工作”</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 possible locks were tested. Select the others with %3.</source>
+        <translation>%2 个疑似锁中只测试了 %1 个。请用 %3 选择其余的键。</translation>
+    </message>
+    <message>
+        <source>The program reads %1 and then sets it. Only a line that matches %2 can show whether this key is a lock or a cache.</source>
+        <translation>程序先读取再设置 %1。只有与 %2 匹配的输出行才能表明此键是锁还是缓存。</translation>
+    </message>
+    <message>
+        <source>The key %1 is used like a cache. If it is a lock, give its full name to %2, and use %3.</source>
+        <translation>键 %1 的用法类似缓存。如果它是锁，请将其完整名称传给 %2，并使用 %3。</translation>
+    </message>
+    <message>
+        <source>No line matched %1 after the program had acquired a lock.</source>
+        <translation>程序获取锁之后，没有输出行与 %1 匹配。</translation>
+    </message>
+    <message>
+        <source>The second run did not repeat the line that matched %1. Make sure that every run has the same work to do.</source>
+        <translation>第二次运行未再输出与 %1 匹配的行。请确保每次运行都有相同的工作可做。</translation>
+    </message>
+    <message>
+        <source>Only %1 was tested, which belongs to the queue library. Make sure that a job takes the program&apos;s own lock, or name this key with %2.</source>
+        <translation>只测试了 %1，而它属于队列组件。请确保有任务获取程序自己的锁，或用 %2 指定此键。</translation>
+    </message>
+    <message>
+        <source>If &quot;%1&quot; shows the work, pass it to %2.</source>
+        <translation>如果“%1”表示工作已完成，请将它传给 %2。</translation>
     </message>
 </context>
 <context>
@@ -29676,10 +29648,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>持有者停止续期后，%1 已过期。</translation>
     </message>
     <message>
-        <source>It was acquired again within %1.</source>
-        <translation>该锁在 %1 内被再次获取。</translation>
-    </message>
-    <message>
         <source>Expired</source>
         <translation>已过期</translation>
     </message>
@@ -29904,6 +29872,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Earlier entries: %1.</source>
         <translation>更早的条目：%1。</translation>
+    </message>
+    <message>
+        <source>%1 expired, and was acquired again within %2.</source>
+        <translation>%1 已过期，并在 %2 内被再次获取。</translation>
     </message>
 </context>
 <context>
