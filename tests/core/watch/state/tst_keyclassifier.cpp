@@ -142,7 +142,7 @@ void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
 {
     ScannedKeys keys;
     for (int i = 0; i < 40; ++i) {
-        keys.classifier.forgetPossible("access:" + wordNumber(i));
+        keys.classifier.forgetPossible(QByteArray("access:" + wordNumber(i)));
         keys.read("access:" + wordNumber(i + 1));
     }
     QCOMPARE(keys.sample(), QByteArrayList { "access:" + wordNumber(40) });
