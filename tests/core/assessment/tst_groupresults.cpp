@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 #include "assessment/results/heldgroups.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/thresholds.h"
 #include "base/text/cellwidth.h"
 #include "families/declared/familyfile.h"
 #include "families/model/lockholders.h"
@@ -182,8 +183,11 @@ void GroupResultsTest::expiriesOfSimilarNamesAreOneEntry()
     QVERIFY(problemSubject(report.problems.front()).endsWith(u"like lock:user:*"));
     QVERIFY(leadsOf(report, 100).isEmpty());
 
-    // The holders have begun to release their locks in time.
-    endHolds(30, LockEventKind::Released);
+    // The releases must clearly outnumber the twenty that came between two expiries.
+    for (int round = 0; round < threshold::conclusiveReleases; ++round) {
+        users = 0;
+        endHolds(21, LockEventKind::Released);
+    }
     locks.clock.advance(2min);
     QVERIFY(resultsOf(locks, {}).problems.front().hasEnded());
 }
