@@ -50,16 +50,19 @@ void HostPool::noteAsker(quint64 id, qint64 timeUs)
     if (asker == m_askers.end()) {
         if (m_askers.size() == mostPoolAskers)
             m_askers.erase(m_askers.begin());
-        m_askers.push_back({ id, timeUs, 0 });
+        m_askers.push_back({ id, timeUs });
         return;
     }
 
     // A thread with a connection of its own keeps its pace while another thread of the host has the lock.
     const qint64 pauseUs = timeUs - asker->lastUs;
-    const bool isStranded = m_acquiredUs > asker->lastUs && asker->pauseUs > 0 && pauseUs > 2 * asker->pauseUs;
-    m_strandedAskers += isStranded ? 1 : 0;
-    m_hasRetried = m_hasRetried || asker->lastUs >= m_spells.back().sinceUs;
-    *asker = { id, timeUs, isStranded ? 0 : std::max(asker->pauseUs, pauseUs) };
+    if (asker->lastUs >= m_spells.back().sinceUs) {
+        m_hasRetried = true;
+        m_retryPauseUs = std::max(m_retryPauseUs, pauseUs);
+    } else if (m_acquiredUs > asker->lastUs && pauseUs > 2 * m_retryPauseUs) {
+        ++m_strandedAskers;
+    }
+    asker->lastUs = timeUs;
 }
 
 PeriodSum HostPool::noteAcquisition(const TracePeer& peer, qint64 timeUs)

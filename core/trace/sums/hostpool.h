@@ -45,7 +45,6 @@ private:
     struct Asker {
         quint64 id = 0;
         qint64 lastUs = 0;
-        qint64 pauseUs = 0; ///< the longest between two of its looks
     };
 
     void noteAsker(quint64 id, qint64 timeUs);
@@ -57,6 +56,7 @@ private:
     quint64 m_latestId = 0; // of the connection that looked last
     qint64 m_lookedUs = 0;
     qint64 m_pauseUs = 0; // the longest between two looks of the open spell
+    qint64 m_retryPauseUs = 0; // the longest between two looks of one connection in one spell
     qint64 m_acquiredUs = 0;
     qint64 m_spellLooks = 0; // of the open spell
     qint64 m_servedPauseUs = 0; // m_pauseUs of the previous spell, if it was one of quick retries and was served

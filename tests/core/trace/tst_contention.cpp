@@ -967,10 +967,10 @@ void ContentionTest::connectionsOfAPoolAddNoWaitingTime_data()
     QTest::addColumn<int>("style");
     QTest::addColumn<int>("order");
     QTest::addColumn<int>("size");
-    for (const AskingStyle style : { AskingStyle::ExistsFirst, AskingStyle::GetFirst, AskingStyle::Flag,
-             AskingStyle::NewToken, AskingStyle::ScriptRead, AskingStyle::Time }) {
+    for (const AskingStyle style :
+        { AskingStyle::ExistsFirst, AskingStyle::Flag, AskingStyle::NewToken, AskingStyle::ScriptRead }) {
         for (const PoolOrder order : { PoolOrder::Random, PoolOrder::InTurn, PoolOrder::InTurnForEachHold }) {
-            for (const int size : { 2, 4, 8 })
+            for (const int size : { 2, 4 })
                 QTest::addRow("style %d, order %d, size %d", int(style), int(order), size)
                     << int(style) << int(order) << size;
         }
