@@ -507,7 +507,8 @@ void AnswerLineTest::lowMemoryAndEvictionsAreSaid()
     live.cli.ask({ "SET", "page:1", "<html>", "EX", "600" });
     live.cli.ask({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
     live.cli.ask({ "CONFIG", "SET", "maxmemory", "30mb" });
-    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*tab.window()).contains(u"to protect the server's memory"), answerPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        live.part<QAbstractButton>("statusItem")->text().contains(u"the server's memory"), answerPatience);
 
     live.action(ActionId::Diagnose)->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(live.part<TraceFlow>()->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
