@@ -16,6 +16,8 @@ namespace {
 constexpr Milliseconds longestWaitForLog { 250 };
 /// Waiting for the assessment of more locks than this would delay a frame of the window.
 constexpr quint64 mostAwaitedLocks = 500;
+/// The watch reads the eviction counter once a second, and a lack of memory can end a trace at once.
+constexpr Milliseconds evictionCountDelay { 2000 };
 
 /// The rows carry a trace's findings until their deployment learns that these are fixed.
 void reportFixedLeases(Deployment& deployment, const ProblemReport& report)
@@ -54,6 +56,7 @@ void ProblemWatch::followDeployment()
     disconnect(m_publications);
     m_journal = KeyJournal();
     m_evictions = m_diagnosedEvictions = Evictions();
+    m_countsEvictionsUntil = {};
     m_memory.follow(nullptr);
     m_recording.clear();
     m_diagnosis = {};
@@ -76,7 +79,8 @@ void ProblemWatch::take(const LockDelta& delta)
 {
     m_journal.take(delta);
     m_evictions.take(delta);
-    if (isDiagnosing() && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
+    const bool countsEvictions = isDiagnosing() || steadyNow() < m_countsEvictionsUntil;
+    if (countsEvictions && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
         Q_EMIT changed();
 
     if (m_wasScanned || !delta.status.completeness.complete)
@@ -157,6 +161,7 @@ void ProblemWatch::onTraceChanged()
     if (!m_previousDuration || !isOver)
         return;
     m_trace.setDuration(*std::exchange(m_previousDuration, std::nullopt));
+    m_countsEvictionsUntil = steadyNow() + evictionCountDelay;
     updateNow(longestWaitForLog);
     Q_EMIT changed();
 }

@@ -57,6 +57,7 @@ private:
     KeyJournal m_journal;
     Evictions m_evictions; // since the latest diagnosis began
     Evictions m_diagnosedEvictions;
+    SteadyTime m_countsEvictionsUntil {};
     MemoryFollower m_memory;
     QString m_recording;
     ProblemReport m_diagnosis;

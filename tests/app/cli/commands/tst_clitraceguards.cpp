@@ -377,12 +377,15 @@ void CliTraceGuardsTest::aDiagnosisReportsEvictions()
     const CliResult calm = fixture.cli.run(command + commandWords("--json"));
     QCOMPARE(calm.json().value(u"evicted_key_count"), QJsonValue(0));
 
-    for (const char* page : { "page:1", "page:2" })
-        fixture.client.run({ "SET", page, "<html>", "EX", "600" });
+    // Evicting these leaves enough free memory for the trace to continue.
+    for (const char* page : { "page:1", "page:2" }) {
+        fixture.client.run({ "SETRANGE", page, "30000000", "x" });
+        fixture.client.run({ "EXPIRE", page, "600" });
+    }
     const QString file = fixture.cli.path(QStringLiteral("report.json"));
     const auto process = fixture.cli.startWithProgress(command + QStringList { QStringLiteral("--out"), file });
     QVERIFY(CliFixture::waitUntilWatching(*process));
-    evictVolatileKeys(fixture);
+    fixture.client.run({ "CONFIG", "SET", "maxmemory", "28mb" });
     const CliResult result = CliFixture::finish(*process);
     const QByteArray firstLine = result.out.split('\n').first();
     QVERIFY2(firstLine.contains("evicted 2 key") && firstLine.contains(" 0 known lock"), result.out.constData());
