@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/ledger/secrettokenid.h"
 #include "assessment/problemfinder.h"
 #include "families/familyregistry.h"
+#include "families/publictoken.h"
 #include "problems/endedproblems.h"
 #include "support/steppedclock.h"
 #include "support/storedevidence.h"
@@ -62,7 +64,7 @@ public:
         lock.database = record.database;
         lock.state = TracedLock::State::Held;
         lock.heldMs = lock.observedMs = observedMs;
-        lock.tokenIds = { traceTokenId(record.token) };
+        lock.tokenIds = { PublicToken(record).isSecret() ? secretTokenId : traceTokenId(record.token) };
         if (record.hasDeadline())
             lock.ttlMs = record.remaining(clock.now()).count();
         for (int i = 0; i < waiters; ++i) {

@@ -58,7 +58,8 @@ public:
             const QString run = QString::fromLatin1(joined.sliced(m_start, size));
             const bool isCertain = m_hasRandomPart || run.contains(uuid);
             const bool isJumbled = m_pairs >= fewestJudgedPairs && 3 * m_wordiness <= 4 * m_pairs;
-            if (isCertain || isJumbled)
+            const bool isOneCharacter = run.count(run.front()) == size;
+            if ((isCertain || isJumbled) && !isOneCharacter)
                 found.append({ offset + m_start, size, !isCertain && run.contains(hostLike) });
         }
         *this = {};

@@ -278,7 +278,7 @@ void ClaimsTest::storedEvidenceRevealsNoSecret()
 
         const QByteArray stored = replay.evidenceFile();
         QVERIFY2(stored.contains(key), key.constData());
-        QCOMPARE(stored.contains(id), key.startsWith("lock:"));
+        QVERIFY2(!stored.contains(id), key.constData());
     }
 }
 

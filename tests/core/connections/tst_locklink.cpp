@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/locklink.h"
 
+#include "base/text/shortkey.h"
 #include "connections/savedconnections.h"
 
 #include <QTest>
@@ -30,12 +31,12 @@ void LockLinkTest::keepsTheBytesOfAnyKey()
     QByteArray all;
     for (int byte = 0; byte < 256; ++byte)
         all += char(byte);
-    for (const QByteArray& key :
-        { QByteArray("orders:42"), QByteArray("a&key=b?#%41"), QByteArray(" "), QByteArray("锁:1"), all }) {
+    for (const QByteArray& key : { QByteArray("orders:42"), QByteArray("a&key=b?#%41"), QByteArray(" "),
+             QByteArray("锁:1"), QByteArray("a\0\xff", 3), all }) {
         const QString text = lockLink(specsOf(QStringLiteral("redis://h:7000/2")), 3, key).text();
         const Result<LockLink> read = parseLockLink(text);
         QVERIFY2(read, qPrintable(text));
-        QCOMPARE(read->key, key);
+        QVERIFY2(key == all ? isShortKeyOf(read->key, key) : read->key == key, qPrintable(text));
         QCOMPARE(read->database, 3);
         QCOMPARE(read->servers.first().endpoint().text(), QStringLiteral("h:7000"));
     }

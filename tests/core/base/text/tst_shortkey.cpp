@@ -51,11 +51,12 @@ void ShortKeyTest::randomTextIsShortened()
 
 void ShortKeyTest::ordinaryKeysStayWhole()
 {
-    for (const QByteArrayView key : { "lock:orders:42", "lock:InventoryReconciliationJob",
-             "lock:yanzhengma:13800138000", "laravel_database_laravel_cache_framework/schedule",
-             "redisson_lock_queue:{billing-eu-west-1}", "lock:report:2026-12-23T14-38-05Z",
-             "k8s-prod-us-east-1-db-migration-v2", "lock:nightlyreportbackupjob", "lock:batch_20261223_000417",
-             "lock:1767225600000", "锁:订单:42", "\xac\xed\x01\x05t\x01\x0block:orders" }) {
+    for (const QByteArrayView key :
+        { "lock:orders:42", "lock:InventoryReconciliationJob", "lock:yanzhengma:13800138000",
+            "laravel_database_laravel_cache_framework/schedule", "redisson_lock_queue:{billing-eu-west-1}",
+            "lock:report:2026-12-23T14-38-05Z", "k8s-prod-us-east-1-db-migration-v2", "lock:nightlyreportbackupjob",
+            "lock:batch_20261223_000417", "lock:1767225600000", "lock:kkkkkkkkkkkkkkkkkkkk", "锁:订单:42",
+            "\xac\xed\x01\x05t\x01\x0block:orders" }) {
         QCOMPARE(shortKeyText(key), displayText(key));
         QVERIFY(!isShortKey(key));
     }
