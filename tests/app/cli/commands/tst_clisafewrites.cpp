@@ -64,7 +64,7 @@ void CliSafeWritesTest::productionStaysProductionByItsAddress()
 {
     QVERIFY(saveAsProduction()); // and as read-only
     m_cli->setEnvironment(u"LOCKSCOPE_ENVIRONMENT"_s, u"staging"_s);
-    const QByteArrayList commands { "force-release lock:a --any-token --yes --reason x", "restore 2 --yes",
+    const QByteArrayList commands { "force-release lock:a --any-token --yes --reason x", "restore 3 --yes",
         "extend lock:a --token web-1:11 --ttl 1h", "release lock:a --token web-1:11" };
     for (const QByteArray& command : commands) {
         const QByteArray before = ask("PEXPIRETIME lock:a");
@@ -169,7 +169,7 @@ void CliSafeWritesTest::aBareTokenCanBeSelected_data()
             "--filter holder:7f9c2ba4", "--filter 7f9c2ba4e88f827d616045507605853e", "sessionid:7 --any-token" })
         QTest::newRow(selection) << true;
     for (const char* selection : { "--match ?essionid:*", "--match other:* --match *:7", "--filter key:sessionid",
-             "--filter :7", "--match *:7 --filter -holder:web" })
+             "--filter :7", "--match *:7 --filter holder:=*" })
         QTest::newRow(selection) << false;
 }
 
