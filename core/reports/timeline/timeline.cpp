@@ -23,6 +23,7 @@ namespace {
 constexpr qint64 longestRepetitionPauseMs = 3'600'000;
 /// An announcement follows its audit entry, and an audit entry precedes its trace, within this time.
 constexpr qint64 actionEchoMs = 30'000;
+constexpr qsizetype mostListedAnnouncements = 1000;
 /// A slowdown needs usual holds to end, which a lock that is no longer used lacks.
 constexpr qint64 longestSlowdownPauseMs = 60'000;
 
@@ -224,8 +225,9 @@ QList<AuditEntry> actionsOfTimeline(const TimelineSources& sources)
 {
     QList<AuditEntry> actions = sources.past.actions;
     QSet<QString> announced;
-    const QList<Announcement> announcements = sources.past.announcements + sources.notes.announcements();
-    for (const Announcement& one : announcements.mid(std::max<qsizetype>(announcements.size() - 1000, 0))) {
+    const QList<Announcement> all = sources.past.announcements + sources.notes.announcements();
+    const QList<Announcement> latest = all.last(std::min(all.size(), mostListedAnnouncements));
+    for (const Announcement& one : latest) {
         if (one.locks.isEmpty() || announced.contains(one.id))
             continue;
         announced += one.id;

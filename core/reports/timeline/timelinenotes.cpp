@@ -8,6 +8,8 @@
 #include "reports/diagnosisreport.h"
 #include "trends/activitytext.h"
 
+#include <QMultiHash>
+
 #include <algorithm>
 #include <utility>
 
@@ -29,6 +31,13 @@ template <typename Note> void dropOldestNotes(QList<Note>& notes)
 bool areLeadsOfOneGroup(const NotedLead& one, const NotedLead& other)
 {
     return one.group.database == other.group.database && one.group.glob == other.group.glob;
+}
+
+bool isLeadContinuedBy(const NotedLead& known, const NotedLead& lead, qint64 nowMs)
+{
+    const bool continues = lead.isEvent ? known.group.lead.cause == lead.group.lead.cause
+                                        : known.isListed || nowMs - known.listedUntilMs <= problemGraceMs;
+    return known.atMs != 0 && known.isEvent == lead.isEvent && continues;
 }
 
 /// `atMs` is 0 if the report does not date the lead.
@@ -102,25 +111,20 @@ void TimelineNotes::take(const LockDelta& delta, const EvidenceMoment& now)
     dropOldestNotes(m_announcements);
 }
 
-/// Removes the note that `lead` continues, and returns it. Its times are 0 if there is none.
-NotedLead TimelineNotes::takeEarlierLead(const NotedLead& lead, qint64 nowMs)
-{
-    for (qsizetype i = m_leads.size() - 1; i >= 0; --i) {
-        const NotedLead& known = m_leads.at(i);
-        const bool continues = lead.isEvent ? known.group.lead.cause == lead.group.lead.cause
-                                            : known.isListed || nowMs - known.listedUntilMs <= problemGraceMs;
-        if (known.isEvent == lead.isEvent && continues && areLeadsOfOneGroup(known, lead))
-            return m_leads.takeAt(i);
-    }
-    return {};
-}
-
 void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& account, qint64 nowMs)
 {
+    QMultiHash<LockPlace, NotedLead*> byGroup;
+    for (NotedLead& known : m_leads)
+        byGroup.insert({ known.group.database, known.group.glob }, &known);
+
     QList<NotedLead> listed;
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& group : leads) {
         NotedLead lead = notedLeadOf(group, report);
-        const NotedLead earlier = takeEarlierLead(lead, nowMs);
+        const auto isContinued = [&](const NotedLead* known) { return isLeadContinuedBy(*known, lead, nowMs); };
+        const QList<NotedLead*> ofGroup = byGroup.values({ group.database, group.glob });
+        const auto continued = std::ranges::find_if(ofGroup, isContinued);
+        const NotedLead earlier = continued == ofGroup.end() ? NotedLead() : std::exchange(**continued, NotedLead());
+
         const bool isSameState = !lead.isEvent && earlier.group.lead.cause == group.lead.cause;
         if (earlier.atMs != 0 && (isSameState || lead.atMs == 0))
             lead.atMs = earlier.atMs;
@@ -131,6 +135,7 @@ void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& 
         listed += lead;
     }
 
+    m_leads.removeIf([](const NotedLead& continued) { return continued.atMs == 0; });
     // A hold whose renewal was overdue, and which has now expired, is one event.
     m_leads.removeIf([&listed](const NotedLead& gone) {
         const auto isItsEnd = [&gone](const NotedLead& lead) {
@@ -147,8 +152,11 @@ void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& 
 
 void TimelineNotes::noteSlowdown(NotedSlowdown noted)
 {
-    const auto saysMore = [&noted](const NotedSlowdown& known) { return !known.isSpell && known.overlaps(noted); };
-    if (noted.isSpell && std::ranges::any_of(std::as_const(m_slowdowns), saysMore))
+    const auto saysAsMuch = [&noted](const NotedSlowdown& known) {
+        const bool isUnchanged = !known.slowdown.isOngoing && known.slowdown.untilMs == noted.slowdown.untilMs;
+        return known.overlaps(noted) && (known.isSpell == noted.isSpell ? isUnchanged : noted.isSpell);
+    };
+    if (std::ranges::any_of(std::as_const(m_slowdowns), saysAsMuch))
         return;
 
     noted.group.slowdowns.clear();

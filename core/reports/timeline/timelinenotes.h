@@ -68,7 +68,6 @@ public:
     [[nodiscard]] const QList<Announcement>& announcements() const { return m_announcements; }
 
 private:
-    [[nodiscard]] NotedLead takeEarlierLead(const NotedLead& lead, qint64 nowMs);
     void noteSlowdown(NotedSlowdown noted);
 
     ServerEventLog m_server;

@@ -291,7 +291,7 @@ QString happeningDurationText(const TimelineEntry& entry, qint64 nowMs)
 
 void addDiagnosedSentences(LockCard& card, const QString& label, const QStringList& sentences)
 {
-    for (const QString& sentence : sentences.mid(0, mostDiagnosedSentences))
+    for (const QStringList shown = sentences.mid(0, mostDiagnosedSentences); const QString& sentence : shown)
         card.evidence.append({ label, sentence, true });
     if (const qsizetype more = sentences.size() - mostDiagnosedSentences; more > 0)
         card.evidence.append({ label, HappeningWords::tr("and %1 more").arg(more), true });
@@ -402,7 +402,7 @@ PageReport timelineReport(const QList<TimelineEntry>& entries, const TimelineEnt
     QStringList headers = timelineHeaders();
     headers.swapItemsAt(2, 3); // in plain text, the long column comes last
     QString heading;
-    for (const TimelineEntry& entry : entries.mid(0, most)) {
+    for (const QList<TimelineEntry> listed = entries.mid(0, most); const TimelineEntry& entry : listed) {
         if (const QString own = timelineHeading(entry, nowMs); std::exchange(heading, own) != own)
             report.sections += PageSection { .heading = own, .table = QList<QStringList>(1, headers) };
         const TimelineRow row = timelineRow(entry, context, nowMs);
