@@ -113,7 +113,8 @@ QString recordedLengthText(Milliseconds length)
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
-    const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    age.isProven = !held.isFromKnown || !held.isLengthEstimated || held.renewals == 0;
     // A brief minimum says nothing about the age of a hold that may continue, but it does about a finished one.
     const bool isFinished = held.ended != HoldEnd::StillHeld && held.ended != HoldEnd::Unknown;
     const bool hasLength = age.isKnown() || (isFinished && held.lengthMs() > 0);
@@ -194,7 +195,8 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
     if (history.intervals.empty())
         session.note(Cli::tr("no matching locks were held in the recorded period"));
-    if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
+    const bool mayBePartOfToken = !query.holder.isEmpty() && !isShortNumber(query.holder.toUtf8());
+    if (history.intervals.empty() && mayBePartOfToken && history.tokenPrefixes.isEmpty())
         session.note(Cli::tr(
             "--holder can match part of a token only if the recording was made with the --token-prefix option"));
     session.note(coveredText(history, query.sinceMs));

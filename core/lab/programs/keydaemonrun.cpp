@@ -15,7 +15,7 @@ bool hasRenewal(const ProgramTrace& trace, const ProgramKey& key)
 {
     return std::ranges::any_of(schedulePositionsOf({ trace }, key), [&key](const SchedulePosition& position) {
         const SnapshotKey* const held = position.step().stateBefore(key);
-        return position.role == SchedulePosition::Role::Renewal && (!held || held->ttlMs >= 0);
+        return position.role == CommandRole::Renewal && (!held || held->ttlMs >= 0);
     });
 }
 
@@ -29,21 +29,17 @@ bool isSignaledBeforeRenewal(const ProgramTrace& trace, const ProgramKey& key)
 Task<> KeyDaemonRun::observe()
 {
     const bool isCutShort = !m_hold.isReleased() && !m_hold.hasExited && m_hold.ttl();
-    if (!isCutShort || !m_isOwn)
+    if (!isCutShort || !m_isOwn || m_context.daemonRuns.contains(m_key))
         co_return;
 
-    if (!m_context.daemonRuns.contains(m_key)) {
-        const MissableSchedule schedule = [this] { return record(*m_hold.ttl() / (m_hasWatchedWholeTtl ? 2 : 1)); };
-        co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
+    const MissableSchedule schedule = [this] { return record(*m_hold.ttl() / (m_hasWatchedWholeTtl ? 2 : 1)); };
+    co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 
-        // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
-        const ProgramTrace run = longestRun();
-        m_hasWatchedWholeTtl = isSignaledBeforeRenewal(run, m_key)
-            && *run.signaledAt >= ProgramHold::of(run, m_key).acquisition.sentAt() + *m_hold.ttl();
-        if (m_hasWatchedWholeTtl)
-            co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
-    }
-    m_longerHold = ProgramHold::of(longestRun(), m_key);
+    // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
+    m_hasWatchedWholeTtl = isSignaledBeforeRenewal(longestRun(), m_key)
+        && *longestRun().signaledAt >= longestHold().acquisition.sentAt() + *m_hold.ttl();
+    if (m_hasWatchedWholeTtl)
+        co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 }
 
 Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
@@ -61,12 +57,13 @@ Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
 
         if (std::exchange(hasAcquired, true) && step.stateBefore(m_key)->ttlMs >= 0)
             --awaitedRenewals;
-        if (awaitedRenewals > 0) {
-            awaitRenewal(run, renewalTime);
-        } else {
-            run.continueUntil(SteadyTime::min());
-            run.endBy(SteadyTime::max());
-        }
+
+        // With a trigger, the duration begins no earlier than the hold.
+        const SteadyTime start = m_context.plan.hasTrigger ? step.sentAt() : *run.trace().connectedAt;
+        const std::optional<Milliseconds> duration = m_context.config.duration;
+        const bool hasOvertime = awaitedRenewals > 0 && duration && !m_hasWatchedWholeTtl;
+        run.continueUntil(hasOvertime ? start + *duration + m_context.budget.overtime : SteadyTime::min());
+        run.endBy(awaitedRenewals > 0 ? step.sentAt() + renewalTime : SteadyTime::max());
         return false;
     };
     co_await run.finish(releases);
@@ -77,38 +74,20 @@ Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
     co_return QString();
 }
 
-void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
+void KeyDaemonRun::describe(ProgramLock& lock) const
 {
-    run.endBy(run.step().sentAt() + renewalTime);
-    if (m_hasWatchedWholeTtl)
-        return;
+    const ProgramTrace run = longestRun();
+    const ProgramHold hold = longestHold();
+    const SteadyTime acquiredAt = hold.acquisition.sentAt();
+    if (hold.isReleased())
+        lock.held = std::chrono::ceil<Milliseconds>(hold.releasedAt() - acquiredAt);
+    lock.isReleaseUnseen = !hold.isReleased() && (run.signaledAt || !hold.hasExited);
+    lock.isRenewalUnseen = isSignaledBeforeRenewal(run, m_key) && !hasRenewal(m_context.second, m_key);
 
-    // With a trigger, the duration begins no earlier than the hold.
-    if (const std::optional<Milliseconds> duration = m_context.config.duration) {
-        const SteadyTime start = m_context.plan.hasTrigger ? run.step().sentAt() : *run.trace().connectedAt;
-        run.continueUntil(start + *duration + m_context.budget.overtime);
-    }
-}
-
-bool KeyDaemonRun::isReleaseUnseen() const
-{
-    return !hold().isReleased() && (longestRun().signaledAt || !hold().hasExited);
-}
-
-bool KeyDaemonRun::isRenewalUnseen() const
-{
-    return isSignaledBeforeRenewal(longestRun(), m_key) && !hasRenewal(m_context.second, m_key);
-}
-
-std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
-{
-    if (!isRenewalUnseen() || m_hasWatchedWholeTtl)
-        return std::nullopt;
-
-    const SteadyTime acquiredAt = hold().acquisition.sentAt();
-    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *longestRun().connectedAt;
-    return std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
-        + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
+    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *run.connectedAt;
+    if (lock.isRenewalUnseen && !m_hasWatchedWholeTtl)
+        lock.neededDuration = std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
+            + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
 }
 
 } // namespace lockscope

@@ -1,25 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programchecks.h"
 
+#include "base/config/typedbytes.h"
 #include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
 #include "lab/model/stresstext.h"
 
-#include <algorithm>
 #include <array>
+#include <utility>
 
 namespace lockscope {
 
 namespace {
 
-struct ProgramCheckName {
-    const char* name;
-    const char* title;
-};
-
-constexpr std::array<ProgramCheckName, 7> programCheckNames { {
+/// The name and the title of each check.
+constexpr std::array<std::pair<const char*, const char*>, 7> programCheckNames { {
     { "exclusion", QT_TRANSLATE_NOOP("lockscope::Stress", "A held lock cannot be acquired") },
     { "refused_attempt", QT_TRANSLATE_NOOP("lockscope::Stress", "A refused attempt changes nothing") },
     { "ttl", QT_TRANSLATE_NOOP("lockscope::Stress", "The lock has a TTL that outlasts the work") },
@@ -30,20 +27,10 @@ constexpr std::array<ProgramCheckName, 7> programCheckNames { {
         QT_TRANSLATE_NOOP("lockscope::Stress", "An error or a lost reply is not taken for an acquisition") },
 } };
 
-QString ignorePatternOf(const QByteArray& key)
-{
-    QByteArray pattern;
-    for (const char c : key) {
-        if (QByteArrayView("*?[\\").contains(c))
-            pattern += '\\';
-        pattern += c;
-    }
-    return shellWord(withMaskedUrls(pattern));
-}
-
 /// What to do if the program is meant to behave like this.
 QString exceptionText(Mistake mistake, const QByteArray& key)
 {
+    const QString pattern = shellWord(withMaskedUrls(literalPattern(key)));
     if (mistake == Mistake::SharedToken)
         return StressText::tr("If each real instance is configured with its own token, start the program with a "
                               "script that gives each run its own.");
@@ -51,10 +38,10 @@ QString exceptionText(Mistake mistake, const QByteArray& key)
         return textForProgram(
             StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
             StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
-            .arg(ignorePatternOf(key));
+            .arg(pattern);
     return textForProgram(StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."),
         StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."))
-        .arg(ignorePatternOf(key));
+        .arg(pattern);
 }
 
 } // namespace
@@ -68,13 +55,14 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, const MistakeTe
                              "case, test the program with only the private server.");
     text.fix += u' ' + exceptionText(mistake, m_key);
     m_steps.last().isWrong = true;
+    ++m_convictions;
     add(check, CheckResult::Failed, text);
 }
 
-void ProgramChecks::block(ProgramCheck check, const QString& reason)
+void ProgramChecks::skip(ProgramCheck check, const QString& reason, bool isObstacle)
 {
-    skip(check, reason);
-    if (m_obstacle.isEmpty())
+    add(check, CheckResult::NotTested, { reason, {} });
+    if (isObstacle && m_obstacle.isEmpty())
         m_obstacle = reason;
 }
 
@@ -90,14 +78,13 @@ bool ProgramChecks::adviseIfUndecided(ProgramCheck check, const QString& advice)
 
 QString ProgramChecks::nameOf(ProgramCheck check)
 {
-    return QString::fromLatin1(programCheckNames.at(size_t(check)).name);
+    return QString::fromLatin1(programCheckNames.at(size_t(check)).first);
 }
 
 void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text, const QString& finding)
 {
-    const ProgramCheckName& known = programCheckNames.at(size_t(check));
-    LockCheck added { known.name, StressText::tr(known.title), result, text.cause, text.fix,
-        std::exchange(m_steps, {}) };
+    const auto& [name, title] = programCheckNames.at(size_t(check));
+    LockCheck added { name, StressText::tr(title), result, text.cause, text.fix, std::exchange(m_steps, {}) };
     added.key = m_key;
     added.finding = finding;
 

@@ -30,9 +30,9 @@ public:
 
     // A check that gets several results keeps the worst one.
     void pass(ProgramCheck check) { add(check, CheckResult::Passed, {}); }
-    void skip(ProgramCheck check, const QString& reason) { add(check, CheckResult::NotTested, { reason, {} }); }
-    /// Skips a check that should have run, so that the test must not pass. `reason` names the key.
-    void block(ProgramCheck check, const QString& reason);
+    /// With `isObstacle`, the check should have run, so that the test must not pass. `reason` then names the key.
+    void skip(ProgramCheck check, const QString& reason, bool isObstacle = false);
+    void block(ProgramCheck check, const QString& reason) { skip(check, reason, true); }
     /// `finding` as in LockCheck.
     void remark(ProgramCheck check, const QString& finding, const QString& cause, const QString& fix)
     {
@@ -54,6 +54,8 @@ public:
     void noteWait(const QString& text) { m_steps.append({ CheckStep::Kind::Wait, -1, text, {} }); }
 
     [[nodiscard]] const QList<LockCheck>& results() const { return m_results; }
+    /// How often convict() was called.
+    [[nodiscard]] int convictions() const { return m_convictions; }
     /// The first reason that block() was given; usually empty.
     [[nodiscard]] const QString& obstacle() const { return m_obstacle; }
     /// The commands and replies of `steps`, with placeholders for the key and the tokens.
@@ -70,6 +72,7 @@ private:
     QList<CheckStep> m_steps;
     QList<LockCheck> m_results;
     QString m_obstacle;
+    int m_convictions = 0;
 };
 
 } // namespace lockscope

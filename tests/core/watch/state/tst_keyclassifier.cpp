@@ -142,7 +142,7 @@ void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
 {
     ScannedKeys keys;
     for (int i = 0; i < 40; ++i) {
-        keys.classifier.forgetPossible("access:" + wordNumber(i));
+        keys.classifier.forgetPossible(QByteArray("access:" + wordNumber(i)));
         keys.read("access:" + wordNumber(i + 1));
     }
     QCOMPARE(keys.sample(), QByteArrayList { "access:" + wordNumber(40) });
@@ -152,10 +152,10 @@ void KeyClassifierTest::possibleLocksAreRanked()
 {
     ScannedKeys keys;
     keys.read("weekly/digest", 86'400'000);
-    for (const char* key : { "session:7", "shop:east", "shop:west", "nightly-report" })
+    for (const char* key : { "master_key", "shop:east", "shop:west", "nightly-report" })
         keys.read(key);
     QCOMPARE(
-        keys.sample(), (QByteArrayList { "nightly-report", "shop:east", "shop:west", "session:7", "weekly/digest" }));
+        keys.sample(), (QByteArrayList { "nightly-report", "shop:east", "shop:west", "master_key", "weekly/digest" }));
 }
 
 void KeyClassifierTest::aLockWithoutItsTtlIsCountedAndCanBeShown()
