@@ -170,9 +170,10 @@ IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings
     m_empty->setText(tr("Reading…"));
     makePlaceholder(m_empty);
     buildList();
+    buildCard(alerts);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(buildListPane());
-    m_splitter->addWidget(buildDetails(alerts));
+    m_splitter->addWidget(m_card);
     m_splitter->setStretchFactor(0, 1);
     m_splitter->setMinimumWidth(m_card->minimumWidth()); // else the page could not shrink until the card moves
     m_splitter->hide();
@@ -211,7 +212,7 @@ void IncidentsPage::buildList()
     connect(m_list, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::History); });
 }
 
-QWidget* IncidentsPage::buildDetails(AlertControl& alerts)
+void IncidentsPage::buildCard(AlertControl& alerts)
 {
     m_silence = m_card->stepBox()->addButton(tr("&Silence…"));
     m_silence->setObjectName(QStringLiteral("silenceNotice"));
@@ -224,10 +225,6 @@ QWidget* IncidentsPage::buildDetails(AlertControl& alerts)
     connect(m_card, &CardView::cardShown, this, [this] {
         m_actions->setOffersRelease(m_actions->subject().mostReleased != 0 && !m_card->stepBox()->offersRelease());
     });
-
-    auto* pane = new QWidget(this);
-    m_details = addParts(flushLayout<QHBoxLayout>(pane, 0), { { m_card, 3 }, { m_steps, 2 } });
-    return pane;
 }
 
 QWidget* IncidentsPage::buildListPane()
@@ -254,7 +251,7 @@ QWidget* IncidentsPage::buildListPane()
     for (QWidget* part : std::initializer_list<QWidget*> { m_actions, m_visit, m_unfold })
         row->addWidget(part);
     // The buttons are at the top, because messages cover the bottom of the page.
-    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 1 } });
+    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 3 }, { m_steps, 1 } });
     return pane;
 }
 
@@ -305,7 +302,6 @@ void IncidentsPage::resizeEvent(QResizeEvent*)
         return;
 
     const int cardSize = isNarrow ? height() / 3 : m_card->sizeHint().width();
-    m_details->setDirection(isNarrow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_splitter->setOrientation(orientation);
     m_splitter->setSizes({ (isNarrow ? height() : width()) - cardSize, cardSize });
 }
@@ -428,9 +424,10 @@ void IncidentsPage::showSelected()
     m_actions->setSubject(withSelectedHolds(subjectOfTimelineEntry(entry), m_actions->subject()));
     m_export->setSelected(entry, m_actions->subject());
     m_steps->showEntry(finding);
-    // A short course leaves its room to the card above it.
-    const bool isBelowCard = m_details->direction() == QBoxLayout::TopToBottom;
-    m_steps->setMaximumHeight(isBelowCard ? m_steps->wantedHeight(m_card->width()) : QWIDGETSIZE_MAX);
+    // A short list leaves its room to the course of the incident.
+    const int listHeight
+        = m_list->header()->sizeHint().height() + (m_list->topLevelItemCount() + 1) * m_list->sizeHintForRow(0);
+    m_list->setMaximumHeight(m_steps->isHidden() ? QWIDGETSIZE_MAX : listHeight);
 
     const Notice alert = finding.alerts.value(0);
     m_silence->setVisible(!finding.alerts.isEmpty() && !Presentation::isOn() && alert.state != NoticeState::Resolved

@@ -9,7 +9,6 @@
 
 #include <functional>
 
-class QBoxLayout;
 class QLabel;
 class QPushButton;
 class QSplitter;
@@ -61,7 +60,7 @@ protected:
 private:
     void buildList();
     [[nodiscard]] QWidget* buildListPane();
-    [[nodiscard]] QWidget* buildDetails(AlertControl& alerts);
+    void buildCard(AlertControl& alerts);
     [[nodiscard]] TimelineExport* buildExport();
     void showRead();
     void showList();
@@ -87,7 +86,6 @@ private:
     LiveCard* m_live;
     LockActionBar* m_actions;
     TimelineExport* m_export = nullptr;
-    QBoxLayout* m_details = nullptr;
     QPushButton* m_silence = nullptr;
     QPushButton* m_visit = nullptr;
     QPushButton* m_unfold = nullptr;

@@ -26,7 +26,7 @@ TimelineView::TimelineView(const NextHolders& names, QWidget* parent)
     setObjectName(QStringLiteral("incidentTimeline"));
     setUpScrolling(this, m_heading->text());
     auto* content = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(content, { paneMargin, tightMargin, paneMargin, 0 }, paneMargin),
+    addParts(paddedLayout<QVBoxLayout>(content, { tightMargin, 0, tightMargin, 0 }, paneMargin),
         { m_heading, m_events, { m_cycle, 0, Qt::AlignLeading }, boxStretch(1) });
     setWidget(content);
 }
@@ -55,12 +55,6 @@ void TimelineView::showEntry(const ProblemListEntry& entry)
     m_events->setRows(rows);
     m_heading->setHidden(rows.isEmpty());
     setHidden(rows.isEmpty());
-}
-
-int TimelineView::wantedHeight(int width) const
-{
-    const QWidget* content = widget();
-    return paneMargin + (content->hasHeightForWidth() ? content->heightForWidth(width) : content->sizeHint().height());
 }
 
 } // namespace lockscope

@@ -21,7 +21,6 @@ public:
     TimelineView(const NextHolders& names, QWidget* parent);
 
     void showEntry(const ProblemListEntry& entry);
-    [[nodiscard]] int wantedHeight(int width) const; ///< in pixels, to need no scrolling
 
 private:
     const NextHolders& m_nextHolders;

@@ -415,7 +415,7 @@ void TimelineTest::aDiagnosisHasTheFindingsOfTheCli()
 
     const NotedDiagnosis noted = TimelineNotes().addDiagnosis(incident, shiftStartMs, incident.diagnosis.takenAtMs);
     QCOMPARE(noted.headline, printed.section(u'\n', 0, 0));
-    QVERIFY2(noted.currentProblems == 1 && noted.problems.value(0).startsWith(u"lock:export "), qPrintable(printed));
+    QVERIFY2(noted.currentProblems == 2 && noted.problems.value(0).startsWith(u"lock:export "), qPrintable(printed));
     QCOMPARE(noted.problems.size(), incident.diagnosis.counts().current + incident.diagnosis.counts().past());
     QCOMPARE(noted.leads.size(), countResults(incident.diagnosis).unverified);
     QVERIFY2((noted.problems + noted.leads).join(u'\n').contains(u"lock:mail"), qPrintable(printed));

@@ -191,7 +191,11 @@ void FrameTest::anEndedProblemTurnsGrayUnderThePointer()
     QCOMPARE(list.line(0)->row.id, first.id);
     QCOMPARE(list.line(0)->tone(), Tone::Neutral);
     QCOMPARE(list.line(0)->cells().verdict, u"Ended"_s);
-    QCOMPARE(list.line(0)->cells().button, ProblemButton::History);
+    QCOMPARE(list.line(0)->cells().button, ProblemButton::None);
+
+    list.setAimedAt(false);
+    for (int i = 0; const ProblemLine* line = list.line(i); ++i)
+        QVERIFY(line->row.id != first.id);
 }
 
 void FrameTest::everyEntryNamesItsLockInOneLine_data()
@@ -216,9 +220,13 @@ void FrameTest::everyEntryNamesItsLockInOneLine()
     list.resize(ui.window.pages().stack()->width(), 400);
     showReportIn(list, outline, report);
     keepPicture(list, u"frame-rows-"_s + language.name());
-    QCOMPARE(list.count(), 7);
+    QCOMPARE(outline.rows().size(), 7);
 
-    for (int i = 0; const ProblemLine* line = list.line(i); ++i) {
+    // The list opens only five entries at a time.
+    for (const OutlineRow& row : outline.rows()) {
+        list.setEntries({ AnswerEntry { AnswerRank::Warning, row } });
+        list.line(0)->forgetCells();
+        const ProblemLine* line = list.line(0);
         const QString text = line->cells().verdict + u"      "_s + line->cells().sentence;
         QVERIFY2(text.contains(u"lock:"), qPrintable(text));
         QVERIFY2(
