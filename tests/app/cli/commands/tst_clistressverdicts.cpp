@@ -465,7 +465,8 @@ void CliStressVerdictsTest::addSchedule()
     const QByteArray stage = "acquire || exit; echo done; release;";
     row("two holds", stage + stage, "0", "no mistake");
     row("the second hold deletes blindly", stage + "acquire || exit; echo done; r DEL $key", "4 late_release", "");
-    row("the second hold ignores its refusal", stage + "acquire; echo done again; release", "4 exclusion", "");
+    row("the second hold ignores its refusal", stage + "acquire; echo done again; release", "4 exclusion acquire_error",
+        "");
     row("a deletion after the release", stage + "r DEL $key", "4 late_release", "");
     row("a logged token", "acquire || exit; r GET $key; echo done; r SET $key $token XX EX 60; release",
         "4 late_renewal", "The renewal does not check the token");
