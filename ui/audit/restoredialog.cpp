@@ -25,6 +25,8 @@
 #include <QRegularExpression>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -167,6 +169,11 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
     m_confirmationHint->setVisible(m_possible && plan->hasLaterHolder);
     m_confirmation->setVisible(m_possible && plan->hasLaterHolder);
     growWindow(*this);
+    // The least height, to which growWindow() goes, would squeeze the facts and the message that name the holder.
+    if (!m_confirmation->isHidden()) {
+        layout()->activate();
+        resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
+    }
     updateButtons();
 }
 

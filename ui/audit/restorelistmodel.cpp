@@ -20,6 +20,8 @@ QString restoreDetailsText(const RestoreItem& item)
         return {};
     if (!item.result->error)
         return restoreOutcomeText(*item.result);
+    if (item.isSkippedForLaterHolder())
+        return item.result->error->detail;
     const QString error = errorMessage(*item.result->error);
     return item.wasAttempted ? QString(restoreOutcomeText(*item.result) + u' ' + error) : error;
 }
