@@ -51,9 +51,9 @@ private:
     EnvironmentStrip* m_strip;
     MessageStrip* m_message;
     QCheckBox* m_elsewhere; ///< hidden where it makes no difference
+    QLineEdit* m_reason;
     QLabel* m_confirmationHint; ///< hidden without a later holder, like `m_confirmation`
     QLineEdit* m_confirmation;
-    QLineEdit* m_reason;
     QLabel* m_missing;
     QPushButton* m_restore;
     QPushButton* m_close;
