@@ -25,6 +25,8 @@
 #include <QRegularExpression>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -69,9 +71,9 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     , m_strip(new EnvironmentStrip(this))
     , m_message(new MessageStrip(this))
     , m_elsewhere(new QCheckBox(this))
+    , m_reason(new QLineEdit(this))
     , m_confirmationHint(textLabel({}, this))
     , m_confirmation(new TypedConfirmation(this))
-    , m_reason(new QLineEdit(this))
     , m_missing(new QLabel(this))
     , m_restore(new QPushButton(tr("Re&store"), this))
     , m_close(new QPushButton(tr("&Cancel"), this))
@@ -167,6 +169,11 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
     m_confirmationHint->setVisible(m_possible && plan->hasLaterHolder);
     m_confirmation->setVisible(m_possible && plan->hasLaterHolder);
     growWindow(*this);
+    // The least height, to which growWindow() goes, would squeeze the facts and the message that name the holder.
+    if (!m_confirmation->isHidden()) {
+        layout()->activate();
+        resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
+    }
     updateButtons();
 }
 
