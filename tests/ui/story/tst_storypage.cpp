@@ -427,17 +427,14 @@ void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
 
 void StoryPageTest::detailsExplainAProblemWithoutALock()
 {
-    m_server->client.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
-    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->rowCount(), 1, patience);
-    m_server->client.run({ "FLUSHALL" });
+    m_server->client.run({ "CONFIG", "SET", "min-replicas-to-write", "1" });
     const auto row = [this] {
         return findLine(*m_tab, [](const ProblemLine& line) { return line.row.problem && line.row.locks.isEmpty(); });
     };
     QTRY_VERIFY_WITH_TIMEOUT(row() && answerOf(*m_tab)->isVisible(), patience);
     clickLine(row());
     QVERIFY(m_tab->details()->isVisible());
-    QVERIFY2(allText(*m_tab->details()).contains(u"Lost: "_s + QLatin1StringView(key)),
-        qPrintable(visibleText(*m_tab->details())));
+    QVERIFY2(allText(*m_tab->details()).contains(u"Failing"_s), qPrintable(visibleText(*m_tab->details())));
     keepPictures(u"finding"_s);
     QVERIFY(m_window->click("showDetailsClose"));
     QVERIFY(!m_tab->details()->isVisible());
