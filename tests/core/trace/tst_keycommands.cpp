@@ -681,6 +681,7 @@ void KeyCommandsTest::aCommandHasTheOutcomeOfItsStep()
         capture.read("lock:a");
         capture.setNx(capture.client(1), "lock:a", capture.token(1));
         capture.wait(500);
+        capture.setNx(capture.client(2), "lock:a", capture.token(2));
         capture.command(capture.client(host), words);
 
         const KeyActivity activity = capture.activity("lock:a");

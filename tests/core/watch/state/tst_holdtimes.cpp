@@ -178,7 +178,7 @@ void HoldTimesTest::messagesArePaired_data()
                               << "0+100 110+190";
     QTest::newRow("overwrite") << KeyWrites { { 0, "a" }, { 100, "b" }, { 300, "" } } << "0+100 100+200"
                                << "0+100 100+200";
-    QTest::newRow("renewal") << KeyWrites { { 0, "a" }, { 200, "a" }, { 400, "" } } << "0+400"
+    QTest::newRow("renewal") << KeyWrites { { 0, "a" }, { 200, "a" }, { 400, "" } } << "0+400?"
                              << "0+400";
     QTest::newRow("two in a round trip") << KeyWrites { { 0, "a" }, { 4, "" }, { 10, "b" }, { 17, "" } } << "0+4? 10+7?"
                                          << "0+4 10+7";
