@@ -35,7 +35,7 @@ void UndoneReleases::take(LockEvent& event, const Clock& clock)
     if (isKnown && event.restored)
         released->isBack = true;
     else if (isKnown && (begins || holdEndOf(event)))
-        m_released.erase(released);
+        m_released.remove(event.key);
 }
 
 void UndoneReleases::apply(LockDelta& delta, const Clock& clock)

@@ -156,6 +156,12 @@ void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
         m_groups.push_back({ .place = place });
 }
 
+static void addRhythmSeconds(ActivityRhythm& rhythm, qint64 acquisitions, qint64 seconds, qint64 endMs)
+{
+    for (qint64 ago = seconds - 1; ago >= 0; --ago)
+        rhythm.add(acquisitions > 0, endMs - ago * 1000);
+}
+
 void LockTrends::sample(const TrendReading& reading)
 {
     for (auto activity = reading.activities.cbegin(); activity != reading.activities.cend(); ++activity)
@@ -174,10 +180,6 @@ void LockTrends::sample(const TrendReading& reading)
     const bool wasCounting = std::exchange(
         m_isCounting, m_isObserved && (reading.health == Health::Live || reading.health == Health::Partial));
     const qint64 countedSeconds = m_isCounting ? elapsed : 0;
-    const auto addSeconds = [&](ActivityRhythm& rhythm, qint64 acquisitions) {
-        for (qint64 ago = countedSeconds - 1; ago >= 0; --ago)
-            rhythm.add(acquisitions > 0, reading.wallMs - ago * 1000);
-    };
 
     QHash<LockPlace, Current> current = read(reading);
     m_unsampled.clear();
@@ -194,7 +196,7 @@ void LockTrends::sample(const TrendReading& reading)
         next.role = continuedRoleOf(group, next, wasCounting);
 
         if (now.sums.acquisitions > 0 || !next.isOnlyLockHeld())
-            addSeconds(next.rhythm, now.sums.acquisitions);
+            addRhythmSeconds(next.rhythm, now.sums.acquisitions, countedSeconds, reading.wallMs);
         next.quietSinceMs
             = m_isCounting && !next.isOnlyLockHeld() && !next.hasPossibleLocks ? next.rhythm.quietSinceMs() : 0;
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
@@ -205,7 +207,7 @@ void LockTrends::sample(const TrendReading& reading)
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
-    addSeconds(m_rhythm, certainAcquisitions);
+    addRhythmSeconds(m_rhythm, certainAcquisitions, countedSeconds, reading.wallMs);
 
     // The first sample can come less than a second after the watch began, and only a recording knows the rest.
     if (m_countedSinceMs == 0 && countedSeconds > 0)

@@ -29875,7 +29875,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 expired, and was acquired again within %2.</source>
-        <translation>%1 已过期，并在 %2 内被再次获取。</translation>
+        <translation>%1 已过期，并在 %2内被再次获取。</translation>
     </message>
 </context>
 <context>

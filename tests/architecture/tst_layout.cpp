@@ -267,8 +267,8 @@ void LayoutTest::writersUsePublicTokens()
     const QStringList exceptions {
         u"core/alerts/alertcondition.cpp"_s, // compares
         u"core/assessment/search/storednames.cpp"_s, // compares
-        u"core/memory/markfile.cpp"_s, // Lockscope's own token
         u"core/memory/stalledages.cpp"_s, // compares
+        u"core/memory/takenholds.cpp"_s, // Lockscope's own token
         u"core/problems/followedholds.cpp"_s, // compares
         u"core/recording/lockhistory.cpp"_s, // a search
         u"core/recording/recordedlock.cpp"_s, // the definition

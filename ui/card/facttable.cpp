@@ -3,6 +3,7 @@
 
 #include "card/factrows.h"
 #include "common/livetext.h"
+#include "common/style/stylemetrics.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -15,7 +16,7 @@ FactTable::FactTable(QWidget* parent)
     : QWidget(parent)
     , m_grid(new QGridLayout(this))
 {
-    m_grid->setContentsMargins(0, 2, 0, 2);
+    m_grid->setContentsMargins(0, fineMargin, 0, fineMargin);
     m_grid->setHorizontalSpacing(12);
     m_grid->setVerticalSpacing(3);
     hide();

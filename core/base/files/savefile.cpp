@@ -2,6 +2,7 @@
 #include "base/files/savefile.h"
 
 #include "base/platform/filesystem.h"
+#include "base/platform/processtree.h"
 #include "base/randomtoken.h"
 #include "base/text/processname.h"
 
@@ -12,7 +13,6 @@
 #include <array>
 #include <cerrno>
 #include <climits>
-#include <csignal>
 #include <cstdio>
 #include <cstring>
 
@@ -126,7 +126,7 @@ bool isLockAbandoned(const QLockFile& lock)
     QString host;
     QString program;
     return lock.getLockInfo(&process, &host, &program) && host == QSysInfo::machineHostName()
-        && ::kill(pid_t(process), 0) != 0 && errno == ESRCH;
+        && processState(process).letter == 0;
 }
 
 } // namespace

@@ -39,8 +39,10 @@ QString startOfRandomText(const QString& random)
 
 QString withoutRandomTexts(QString text, const QList<RandomText>& found)
 {
-    for (auto random = found.crbegin(); random != found.crend(); ++random)
-        text.replace(random->start, random->size, startOfRandomText(text.mid(random->start, random->size)));
+    // From the end, so that the earlier positions stay valid.
+    std::for_each(found.crbegin(), found.crend(), [&text](const RandomText& random) {
+        text.replace(random.start, random.size, startOfRandomText(text.mid(random.start, random.size)));
+    });
     return text;
 }
 

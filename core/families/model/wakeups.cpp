@@ -2,8 +2,7 @@
 #include "families/model/wakeups.h"
 
 #include "base/randomtoken.h"
-#include "families/declared/declaredfamily.h"
-#include "families/familyregistry.h"
+#include "families/model/shippednames.h"
 
 #include <QRegularExpression>
 
@@ -73,13 +72,6 @@ const QByteArray& guessedElement()
 {
     static const QByteArray element = "lockscope-wake-up:" + randomToken();
     return element;
-}
-
-bool hasIoredfourName(const QByteArray& key)
-{
-    const FamilyRegistry& shipped = FamilyRegistry::builtIn();
-    static const auto* family = dynamic_cast<const DeclaredFamily*>(&shipped.family(shipped.byName("ioredfour")));
-    return family && family->matchesName(key);
 }
 
 } // namespace

@@ -44,7 +44,7 @@ SimilarNames similarNamesOf(QByteArrayView key)
         return { bareSimilarName(key) };
 
     // An address may contain these separators, so it takes everything after the first one.
-    const bool endsInAddress = (separator == '_' || separator == '-') && key.contains('@');
+    const bool endsInAddress = (*separator == '_' || *separator == '-') && key.contains('@');
     const qsizetype most = endsInAddress ? 2 : mostSimilarSegments;
 
     SimilarNames names;

@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
+#include "families/lonevalue.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "locks/lockage.h"
@@ -124,7 +125,7 @@ ReleaseSelection ReleaseSelection::ofListing(
     QByteArrayList unmeasured;
     for (const LockRecord& lock : locks) {
         // Only the pattern or only the value suggests a lock, so no option selects the key.
-        if (verdictOf(lock) == Verdict::None && isPossible(lock)) {
+        if ((verdictOf(lock) == Verdict::None && isPossible(lock)) || restsOnlyOnValue(lock)) {
             if (selection.matches(lock))
                 selection.m_onlyByName.append(lock.key);
             continue;

@@ -180,7 +180,8 @@ void addSlowdownEntries(QList<TimelineEntry>& entries, const TimelineSources& so
 {
     const QList<NotedSlowdown>& watched = sources.notes.slowdowns();
     QList<NotedSlowdown> all = watched;
-    for (NotedSlowdown recorded : sources.past.recorded.slowdowns) {
+    for (const NotedSlowdown& stored : sources.past.recorded.slowdowns) {
+        NotedSlowdown recorded = stored;
         Slowdown& slowdown = recorded.slowdown;
         slowdown.mayHaveEndedLater = std::exchange(slowdown.isOngoing, false) || slowdown.mayHaveEndedLater;
         if (std::ranges::none_of(watched, [&recorded](const NotedSlowdown& known) { return known.overlaps(recorded); }))

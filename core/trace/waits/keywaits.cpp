@@ -94,6 +94,17 @@ TokenTrail& KeyWaits::trailOf(const PeerRef& peer, const TokenFacts& token, qint
     return trail;
 }
 
+static bool hasOtherRequestOn(const TracedWait& wait, const PeerRef& peer, const TokenFacts& token)
+{
+    return wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer;
+}
+
+static void noteRepeatedToken(TracedWait& wait, bool isSameRequest, bool isRetrying)
+{
+    wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
+    wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || isRetrying);
+}
+
 KeyWaits::Failure KeyWaits::noteFailure(
     const LockEffect& effect, const TokenFacts& offered, bool isStateKnown, bool isAmbiguous)
 {
@@ -111,8 +122,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
         tally().noteLook(*peer, nowUs);
 
     const bool isSameRequest = token.isDistinct && trail.count > 0;
-    if (isSameRequest && wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer)
-        peer->isShared = true;
+    peer->isShared = peer->isShared || (isSameRequest && hasOtherRequestOn(wait, peer, token));
     Failure failure;
     trail.token = token;
     measureRetry(wait, trail, effect, failure);
@@ -138,8 +148,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
     if (wait.isAmbiguous && wait.attempts == 2 && effect.kind == LockEffect::Kind::Check && !effect.asksToAcquire)
         failure.provenUs = wait.sinceUs;
     describeAttempt(wait, effect, token, isAmbiguous);
-    wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
-    wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || trail.isRetrying(nowUs));
+    noteRepeatedToken(wait, isSameRequest, trail.isRetrying(nowUs));
 
     m_meter.countRetry(wait, trail, retry);
     if (const qint64 reads = m_polls.adopt(effect, wait); reads > 0)

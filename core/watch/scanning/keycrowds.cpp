@@ -12,7 +12,7 @@ namespace lockscope {
 namespace {
 
 /// Names that differ in several words are not similar, but a table of them must not fill the sample.
-constexpr qsizetype mostKeysOfNamespace = 255;
+constexpr qsizetype mostKeysOfNamespace = 3000;
 constexpr qsizetype mostCrowds = 100'000; ///< more than any program has
 
 } // namespace

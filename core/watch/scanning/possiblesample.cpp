@@ -105,7 +105,6 @@ void PossibleSample::note(qint32 database, const LockLook& look, const EarlierHo
     lock.unchangedSince = reading.receivedAt - std::chrono::seconds(std::max(reading.idleSeconds, 0));
     lock.isIdleKnown = reading.idleSeconds >= 0;
     lock.deadline = sampledDeadlineOf(reading);
-    lock.nameSuggestsData = !mayNameUsedLock(sample.key) || mayNameSecret(sample.key);
     lock.isAgeStorable = true;
     describePossibleLock(lock, look);
     addEarlierAge(lock, earlier);
@@ -138,13 +137,15 @@ void PossibleSample::insert(Entry entry)
     entry.lock.crowd = m_crowds.crowdOf(entry.circles);
     if (entry.lock.crowd != 0)
         return insertIntoCrowd(std::move(entry));
+
+    entry.lock.nameSuggestsData = !mayNameUsedLock(entry.lock.key) || mayNameSecret(entry.lock.key);
     if (m_entries.size() - m_crowdedKeys >= mostLoneKeys)
         return;
 
     const bool hasMadeCrowd = m_crowds.add(entry.circles);
     const size_t id = sampleIdOf(entry.lock.key);
     m_onlyByValue += entry.lock.isOnlyByValue ? 1 : 0;
-    m_entries.insert(id, std::move(entry));
+    m_entries.emplace(id, std::move(entry));
     m_ranked.reset();
     if (hasMadeCrowd)
         collectCrowds();
@@ -172,9 +173,10 @@ void PossibleSample::insertIntoCrowd(Entry entry)
 
     const size_t id = sampleIdOf(entry.lock.key);
     entry.circles.clear();
+    entry.lock.nameSuggestsData = !mayNameUsedLock(entry.lock.key);
     m_members[crowd].append(id);
     ++m_crowdedKeys;
-    m_entries.insert(id, std::move(entry));
+    m_entries.emplace(id, std::move(entry));
     m_ranked.reset();
 }
 

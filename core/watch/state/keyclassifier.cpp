@@ -2,8 +2,8 @@
 #include "watch/state/keyclassifier.h"
 
 #include "families/heuristics/plainfamily.h"
+#include "families/lonevalue.h"
 #include "families/model/bytetests.h"
-#include "families/model/valuekind.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/verdict.h"
 #include "watch/holds/holdhistory.h"
@@ -349,7 +349,7 @@ bool KeyClassifier::weighLoneValue(LockLook& look) const
     const bool isUnclaimed = look.match.id == FamilyId::None && wantsAllFamilies();
     const bool isShortString
         = sample.type == KeyType::String && look.reading.hasValue && sample.value.size() <= longestLoneToken;
-    if (!isUnclaimed || !isShortString || !valueSenseOf(sample.value).isUnique())
+    if (!isUnclaimed || !isShortString || !isTokenOrProcess(sample.value))
         return false;
     if (!m_possibleSample.hasRoomFor(sample.key) || registry().isAuxiliary(sample.key, sample.type))
         return false;

@@ -613,9 +613,7 @@ void CliAnswersTest::noExportHasTheFingerprintOfASecret()
     run(u"show lock:otp:bob --note"_s, u"note.md"_s);
     run(u"audit --verify"_s);
 
-    QStringList files = filesWithFingerprint(cli, code);
-    QVERIFY(files.removeIf([](const QString& name) { return name.startsWith(u"audit.sqlite"); }) > 0);
-    QCOMPARE(files, QStringList());
+    QCOMPARE(filesWithFingerprint(cli, code), QStringList());
 
     const QString ordinary = filesWithFingerprint(cli, answeredToken).join(u' ');
     for (const char* name : { "export.csv", "export.json", "ordinary.json", ".actions.json" })

@@ -41,10 +41,10 @@ private:
     std::unique_ptr<CliFixture> m_cli;
 };
 
-static const QByteArray leakedJobKey = "lock:job:01936c5e-7d3f-7e0a-9c11-5a2b6d7e8f90";
-static const QByteArray neighborJobKey = "lock:job:01936c5e-7d40-7b21-8e57-c3d41f0a66b2";
-static const QByteArray leakedJobPart = "5a2b6d7e8f90";
-static const QByteArray jobToken = "FffCPk6nrbb-E5QHDxN0eQ";
+static QByteArray leakedJobKey() { return "lock:job:01936c5e-7d3f-7e0a-9c11-5a2b6d7e8f90"; }
+static QByteArray neighborJobKey() { return "lock:job:01936c5e-7d40-7b21-8e57-c3d41f0a66b2"; }
+static QByteArray leakedJobPart() { return "5a2b6d7e8f90"; }
+static QByteArray jobToken() { return "FffCPk6nrbb-E5QHDxN0eQ"; }
 
 void CliLeaksTest::init()
 {
@@ -83,50 +83,50 @@ void CliLeaksTest::stop(QProcess& recorder, CliResult* result)
 
 void CliLeaksTest::hooksGetShortKeysUnlessTheyOptOut()
 {
-    putOld(leakedJobKey, jobToken);
+    putOld(leakedJobKey(), jobToken());
     const auto recorder = m_cli->start(words("record --alerts --json"));
     QTRY_VERIFY_WITH_TIMEOUT(!told().isEmpty() && !told("whole").isEmpty(), 30'000);
-    const QJsonObject alert = told().first();
-    QCOMPARE(alert[u"keys"][0].toString(), shortKeyText(leakedJobKey));
-    QCOMPARE(alert[u"locks"][0][u"key"].toString(), shortKeyText(leakedJobKey));
-    QVERIFY(alert[u"cause"].toString().contains(shortKeyText(leakedJobKey)));
-    QCOMPARE(told("whole").constFirst()[u"locks"][0][u"key"].toString().toUtf8(), leakedJobKey);
-    QTRY_VERIFY(run("alerts --json").out.contains(leakedJobKey));
+    const QJsonObject alert = told().constFirst();
+    QCOMPARE(alert[u"keys"][0].toString(), shortKeyText(leakedJobKey()));
+    QCOMPARE(alert[u"locks"][0][u"key"].toString(), shortKeyText(leakedJobKey()));
+    QVERIFY(alert[u"cause"].toString().contains(shortKeyText(leakedJobKey())));
+    QCOMPARE(told("whole").constFirst()[u"locks"][0][u"key"].toString().toUtf8(), leakedJobKey());
+    QTRY_VERIFY(run("alerts --json").out.contains(leakedJobKey()));
 
-    ask("SET " + neighborJobKey + ' ' + jobToken);
-    QCOMPARE(paste(alert[u"look"].toString() + u" --json").json()[u"key"].toString().toUtf8(), leakedJobKey);
+    ask("SET " + neighborJobKey() + ' ' + jobToken());
+    QCOMPARE(paste(alert[u"look"].toString() + u" --json").json()[u"key"].toString().toUtf8(), leakedJobKey());
     QCOMPARE(paste(alert[u"mend"].toString() + u" --yes --watch-after 0").status, 0);
-    QCOMPARE(ask("EXISTS " + leakedJobKey), "0");
-    QCOMPARE(ask("EXISTS " + neighborJobKey), "1");
+    QCOMPARE(ask("EXISTS " + leakedJobKey()), "0");
+    QCOMPARE(ask("EXISTS " + neighborJobKey()), "1");
     QTRY_VERIFY_WITH_TIMEOUT(contentsOf("short").contains("\"announcement\""), 30'000);
 
     CliResult recorded;
     stop(*recorder, &recorded);
-    QVERIFY2(!contentsOf("short").contains(leakedJobPart), contentsOf("short").constData());
-    QVERIFY(recorded.out.contains(leakedJobKey));
-    QVERIFY(run("history --actions --json").out.contains(leakedJobKey));
+    QVERIFY2(!contentsOf("short").contains(leakedJobPart()), contentsOf("short").constData());
+    QVERIFY(recorded.out.contains(leakedJobKey()));
+    QVERIFY(run("history --actions --json").out.contains(leakedJobKey()));
 
     // The key is gone, but the recording knows it.
-    const QByteArray form = shortKeyText(leakedJobKey).toUtf8();
+    const QByteArray form = shortKeyText(leakedJobKey()).toUtf8();
     const QByteArray history = run("history --json " + form).out;
-    QVERIFY2(history.contains(leakedJobKey) && !history.contains(neighborJobKey), history.constData());
-    QCOMPARE(run("acquire --json --ttl 60s " + form).json()[u"key"].toString().toUtf8(), leakedJobKey);
+    QVERIFY2(history.contains(leakedJobKey()) && !history.contains(neighborJobKey()), history.constData());
+    QCOMPARE(run("acquire --json --ttl 60s " + form).json()[u"key"].toString().toUtf8(), leakedJobKey());
 }
 
 void CliLeaksTest::notesAndReportsHaveShortKeys()
 {
-    putOld(leakedJobKey, jobToken);
-    const QByteArray form = shortKeyText(leakedJobKey).toUtf8();
+    putOld(leakedJobKey(), jobToken());
+    const QByteArray form = shortKeyText(leakedJobKey()).toUtf8();
     for (const char* name : { "report.html", "report.md" }) {
-        QVERIFY(run("diagnose --no-trace --duration 1s --out " + pathOf(name)).out.contains(leakedJobKey));
+        QVERIFY(run("diagnose --no-trace --duration 1s --out " + pathOf(name)).out.contains(leakedJobKey()));
         const QByteArray report = contentsOf(name);
-        QVERIFY2(report.contains(QByteArray("force-release " + form)) && !report.contains(leakedJobPart),
+        QVERIFY2(report.contains(QByteArray("force-release " + form)) && !report.contains(leakedJobPart()),
             report.constData());
     }
 
-    const QByteArray note = run("show --note " + leakedJobKey).out;
+    const QByteArray note = run("show --note " + leakedJobKey()).out;
     QVERIFY2(note.contains(form) && note.contains(form.toPercentEncoding()), note.constData());
-    QVERIFY2(!note.contains(leakedJobPart), note.constData());
+    QVERIFY2(!note.contains(leakedJobPart()), note.constData());
 
     QFile capture(m_cli->path(u"capture"_s));
     QVERIFY(capture.open(QIODevice::WriteOnly));
@@ -134,43 +134,44 @@ void CliLeaksTest::notesAndReportsHaveShortKeys()
         const QByteArray number = QByteArray::number(10 + i);
         const QByteArray client = i == 0 ? "1" : "2";
         capture.write(QByteArray("17672256" + number + ".000000 [0 10.0.0." + client + ":5000] \"SET\" \""
-            + leakedJobKey + "\" \"" + jobToken + client + "\" \"NX\" \"PX\" \"600000\"\n"));
+            + leakedJobKey() + "\" \"" + jobToken() + client + "\" \"NX\" \"PX\" \"600000\"\n"));
     }
     capture.close();
     const CliResult traced
         = run("trace " + form + " --json --in " + pathOf("capture") + " --out " + pathOf("trace.html"));
-    QVERIFY2(traced.out.contains(leakedJobKey), traced.err.constData());
+    QVERIFY2(traced.out.contains(leakedJobKey()), traced.err.constData());
     QVERIFY(run("trace " + form + " --commands --in " + pathOf("capture")).out.contains("10.0.0.2:5000  SET"));
     const QByteArray page = contentsOf("trace.html");
-    QVERIFY2(page.contains(form) && !page.contains(leakedJobPart), page.constData());
+    QVERIFY2(page.contains(form) && !page.contains(leakedJobPart()), page.constData());
 }
 
 void CliLeaksTest::aShortFormNamesOneKeyInEveryCommand()
 {
-    ask("SET " + leakedJobKey + ' ' + jobToken + " PX 600000");
-    ask("SET " + neighborJobKey + " 9f86d081884c7d659a2feaa0c55ad015 PX 600000");
-    const QByteArray form = shortKeyText(leakedJobKey).toUtf8();
+    ask("SET " + leakedJobKey() + ' ' + jobToken() + " PX 600000");
+    ask("SET " + neighborJobKey() + " 9f86d081884c7d659a2feaa0c55ad015 PX 600000");
+    const QByteArray form = shortKeyText(leakedJobKey()).toUtf8();
     const QByteArrayList lines { "show --json KEY", "show --json --key KEY", "list --json KEY",
         "list --json --match KEY", "list --json --filter KEY", "list --json --filter key==KEY",
         "diagnose --json --no-trace --duration 1s KEY", "families --mark KEY lock",
-        "alerts silence KEY --for 1h --reason test", "extend KEY --json --ttl 10m --token " + jobToken,
+        "alerts silence KEY --for 1h --reason test", "extend KEY --json --ttl 10m --token " + jobToken(),
         "force-release KEY --json --any-token --yes --reason test --watch-after 0" };
     for (QByteArray line : lines) {
         const CliResult result = run(line.replace("KEY", form));
         const QByteArray said = result.out + result.err;
-        QVERIFY2(result.status == 0 && said.contains(leakedJobKey) && !said.contains(neighborJobKey), said.constData());
+        QVERIFY2(
+            result.status == 0 && said.contains(leakedJobKey()) && !said.contains(neighborJobKey()), said.constData());
     }
 
     // Only the neighbor is left.
     QCOMPARE(run("wait " + form).status, 0);
     QVERIFY(run("show " + form).status != 0);
-    QVERIFY(run("release " + form + " --token " + jobToken).status != 0);
+    QVERIFY(run("release " + form + " --token " + jobToken()).status != 0);
     QCOMPARE(run("acquire " + form + " --ttl 60s").status, 2);
-    QCOMPARE(ask("KEYS lock:*"), neighborJobKey);
+    QCOMPARE(ask("KEYS lock:*"), neighborJobKey());
 
-    QCOMPARE(run("force-release --any-token --yes --reason test --watch-after 0 " + neighborJobKey).status, 0);
+    QCOMPARE(run("force-release --any-token --yes --reason test --watch-after 0 " + neighborJobKey()).status, 0);
     const QByteArray audited = run("audit --json --key " + form).out;
-    QVERIFY2(audited.contains(leakedJobKey) && !audited.contains(neighborJobKey), audited.constData());
+    QVERIFY2(audited.contains(leakedJobKey()) && !audited.contains(neighborJobKey()), audited.constData());
 }
 
 void CliLeaksTest::aShortNumberHasNoStoredOrSentFingerprint()
@@ -238,7 +239,7 @@ void CliLeaksTest::aPasswordCommandIsOnlyOnStandardOutput()
     const QByteArray session = "Qm9ndXNTZXNzaW9uS2V5";
     const QStringList login { u"--password-command"_s,
         u"env SESSION=%1 cat %2"_s.arg(QString::fromLatin1(session), home.vault("sesame")) };
-    putOld("lock:orders", jobToken);
+    putOld("lock:orders", jobToken());
     ask("CONFIG SET requirepass sesame");
 
     for (const char* name : { "report.json", "report.html", "report.md" }) {

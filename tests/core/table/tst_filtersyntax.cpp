@@ -117,8 +117,10 @@ void FilterSyntaxTest::storedFiltersKeepTheirMeaning()
     QVERIFY2(silence.covers(QStringLiteral("rule"), &lock, now), qPrintable(upgradedFilter(filter)));
     QVERIFY(!silence.covers(QStringLiteral("rule"), &other, now));
     const AlertFileContents rules = parseAlertFile("[rule a]\nfilter = " + filter.toUtf8() + '\n');
-    QVERIFY(rules.faults.isEmpty());
-    QVERIFY(rules.rules.last().filter.accepts(lock, now));
+    // A rule with an invalid term is left out, so that it cannot stay silent unnoticed.
+    const bool isValid = LockFilter::parse(filter).errors().isEmpty();
+    QCOMPARE(rules.rejectedRules.isEmpty(), isValid);
+    QVERIFY(!isValid || rules.rules.last().filter.accepts(lock, now));
 }
 
 void FilterSyntaxTest::generatedTermsMatchExactly()

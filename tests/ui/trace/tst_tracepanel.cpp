@@ -4,7 +4,6 @@
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
-#include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -458,7 +457,7 @@ void TracePanelTest::aFindingMovesNeitherTheTableNorTheChart()
     };
     const auto warns = [page] {
         const auto* card = page->findChild<TraceFindingCard*>();
-        return card && card->findChild<Badge*>()->text().contains(u"warning");
+        return card && visibleText(*card).contains(u"Clients waited for lock:payout");
     };
     QVERIFY2(sampleUntil(warns), qPrintable(visibleText(ui.page())));
     QVERIFY2(chartTops.size() == 1, qPrintable(QDebug::toString(chartTops)));
@@ -504,9 +503,9 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
         !dialog->findChild<MessageStrip*>(QStringLiteral("traceWarning"))->isVisible(), tracePatience);
     QVERIFY(ui.select(key));
 
-    // The key's clients remain a fact, in a line that dates them.
+    // The key's clients remain a fact, in a table that dates them.
     QTRY_VERIFY_WITH_TIMEOUT(allText(*ui.window.details()).contains(u"traced until"), tracePatience);
-    static const QRegularExpression datedLine(QStringLiteral(".*traced until.*"));
+    static const QRegularExpression datedLine(QStringLiteral(R"(.*(traced until|\(connected ).*)"));
     for (QString text : { allText(*ui.window.details()), ui.note() }) {
         text.remove(datedLine);
         QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));

@@ -207,7 +207,7 @@ void CliDeliveryTest::startsWithoutARejectedRule()
     QTRY_COMPARE_WITH_TIMEOUT(m_alerts->firingKeys("any"), QStringList(QStringLiteral("lock:job")), 30000);
     QVERIFY(m_alerts->firingKeys("late").isEmpty());
     QTRY_COMPARE_WITH_TIMEOUT(messagesOf(u"rules-").size(), 1, 30000);
-    const QJsonObject alert = messagesOf(u"rules-").first();
+    const QJsonObject alert = messagesOf(u"rules-").constFirst();
     QCOMPARE(alert[u"state"].toString(), u"cannot_tell");
     QVERIFY(alert[u"cause"].toString().endsWith(u"typo, late"));
     QVERIFY(run("alerts").out.contains("typo, late"));
@@ -216,8 +216,8 @@ void CliDeliveryTest::startsWithoutARejectedRule()
     m_alerts->stopRecorder();
     m_alerts->writeRules(m_rule);
     m_alerts->startRecorder();
-    QTRY_COMPARE_WITH_TIMEOUT(messagesOf(u"rules-").last().value(u"state").toString(), u"resolved", 30000);
-    QCOMPARE(messagesOf(u"rules-").last().value(u"id"), alert.value(u"id"));
+    QTRY_COMPARE_WITH_TIMEOUT(messagesOf(u"rules-").constLast().value(u"state").toString(), u"resolved", 30000);
+    QCOMPARE(messagesOf(u"rules-").constLast().value(u"id"), alert.value(u"id"));
 }
 
 void CliDeliveryTest::startsOnAFullDisk_data()

@@ -22,7 +22,7 @@ private Q_SLOTS:
     void aFailingPasswordCommandIsRetried();
     void aRecorderCanStartDuringAnOutage();
     void aLostServerIsReported();
-    void invalidRulesEndTheRecorder();
+    void aRejectedRuleDoesNotEndTheRecorder();
     void conflictsAreRefused_data();
     void conflictsAreRefused();
 
@@ -193,12 +193,17 @@ void CliDeploymentsTest::aLostServerIsReported()
         QVERIFY2(line.contains(m_cli->server().socketPath().toUtf8()), line.constData());
 }
 
-void CliDeploymentsTest::invalidRulesEndTheRecorder()
+void CliDeploymentsTest::aRejectedRuleDoesNotEndTheRecorder()
 {
     write(u"rules.conf"_s, "[rule broken]\nnonsense = 1\n");
-    const CliResult refused = m_cli->run(
+    const auto recorder = m_cli->start(
         { u"record"_s, u"--deployment"_s, u"orders"_s, u"--alerts"_s, u"--rules"_s, m_cli->path(u"rules.conf"_s) });
-    QVERIFY2(refused.status == 2 && refused.err.count("rules.conf:2") == 1, refused.err.constData());
+    QByteArray said;
+    QTRY_VERIFY_WITH_TIMEOUT((said += recorder->readAllStandardError()).contains("recording to"), patienceMs);
+    QVERIFY2(said.count("rules.conf:2") == 1, said.constData());
+    QCOMPARE(recorder->state(), QProcess::Running);
+    recorder->terminate();
+    QVERIFY(recorder->waitForFinished());
 }
 
 void CliDeploymentsTest::conflictsAreRefused_data()

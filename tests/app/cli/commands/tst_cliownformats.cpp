@@ -201,7 +201,8 @@ void CliOwnFormatsTest::theFamilyDecides()
     const auto process
         = m_cli->start(QString::fromUtf8(QByteArray("acquire --json --ttl 5m --wait 1m " + words)).split(u' '));
     if (isHeld) {
-        static const QRegularExpression repeated(QStringLiteral(R"(cmdstat_(set|evalsha):calls=([2-9]|\d\d))"));
+        static const QRegularExpression repeated(
+            QStringLiteral(R"(cmdstat_((set|evalsha):calls=([2-9]|\d\d)|pttl:calls=([4-9]|\d\d)))"));
         QTRY_VERIFY_WITH_TIMEOUT(process->state() == QProcess::NotRunning
                 || QString::fromLatin1(ask("INFO commandstats")).contains(repeated),
             formatPatienceMs);

@@ -179,19 +179,22 @@ void CliRandomTokensTest::aLoneSecretIsNeitherPrintedNorReleased()
 {
     RedisPyServer server;
     const QByteArray secret = randomUuidHex();
-    for (const char* key : { "api_key:7", "master_key" })
+    for (const char* key : { "session:7", "master_key", "clientsecret" })
         server.cli.ask({ "SET", key, secret });
 
     for (const QString& command : { u"list --possible"_s, u"list --possible --json"_s,
              u"list --possible --columns key,token"_s, u"watch --possible --json --duration 2s"_s }) {
         const QByteArray text = server.run(command).out;
-        QVERIFY2(text.contains("api_key:7") && text.contains("master_key"), text.constData());
+        QVERIFY2(text.contains("session:7") && text.contains("master_key") && text.contains("clientsecret"),
+            text.constData());
         QVERIFY2(!text.contains(secret.first(8)), text.constData());
     }
 
-    QCOMPARE(server.selectedCount(u"--filter api_key --possible"_s), 0);
-    QCOMPARE(server.run(u"force-release api_key:7 --any-token --yes --reason test"_s).status, 0);
-    QCOMPARE(server.cli.ask({ "EXISTS", "api_key:7" }), "0");
+    server.cli.ask({ "SET", "compute_online_users", secret });
+    for (const QString& selection : { u"--filter session"_s, u"--filter online"_s, u"--match *online*"_s })
+        QCOMPARE(server.selectedCount(selection + u" --possible"_s), 0);
+    QCOMPARE(server.run(u"force-release session:7 --any-token --yes --reason test"_s).status, 0);
+    QCOMPARE(server.cli.ask({ "EXISTS", "session:7" }), "0");
 }
 
 void CliRandomTokensTest::aPossibleLockIsOnlyALead()
@@ -240,7 +243,7 @@ void CliRandomTokensTest::aTraceProvesTheLock_data()
     QTest::addColumn<QString>("use");
     QTest::addColumn<bool>("isProof");
     QTest::newRow("reads") << u"read"_s << false;
-    QTest::newRow("refused attempts") << u"refusal"_s << true;
+    QTest::newRow("single refusals") << u"refusal"_s << false;
     QTest::newRow("releases") << u"release"_s << true;
 }
 
@@ -280,7 +283,8 @@ void CliRandomTokensTest::aTraceProvesTheLock()
     if (use == u"release")
         server.abandon("checkout");
     const QByteArray report = use == u"release" ? server.diagnosis() : traced.out;
-    QVERIFY2(report.contains("lockscope-cli force-release") == isProof, report.constData());
+    QVERIFY2(report.contains("bandoned") == isProof, report.constData());
+    QVERIFY2(isProof || !report.contains("lockscope-cli force-release"), report.constData());
 }
 
 void CliRandomTokensTest::aKnownLockIsNoPermanentClaim()

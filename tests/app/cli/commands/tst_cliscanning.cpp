@@ -70,7 +70,7 @@ void CliScanningTest::bulkReleaseNeverSamples()
 {
     CliFixture cli(cliPath());
     const QByteArray hidden = hideLockInCache(cli);
-    const CliResult released = cli.run(words("force-release --filter ttl<1h --reason test --yes"));
+    const CliResult released = cli.run(words("force-release --filter ttl<1h --possible --reason test --yes"));
     QVERIFY2(released.status == 0, released.err.constData());
     QCOMPARE(cli.ask({ "EXISTS", hidden }), QByteArray("0"));
 }

@@ -213,8 +213,9 @@ void CliStuckLocksTest::aPatternSelectsLocksThatLookLikeStoredTokens()
              "api_key:7", "accessToken:7" })
         cli.ask({ "SET", key, "3f2a9c1b-5d4e-4f6a-8b7c-9d0e1f2a3b4c", "EX", "290" });
 
-    QCOMPARE(selectedKeys(cli, "--match *"), QStringList({ u"2fa:7"_s, u"sms:campaign:42"_s, u"tag:products"_s }));
-    QCOMPARE(selectedKeys(cli, "--filter !nothing"), QStringList({ u"sms:campaign:42"_s }));
+    QCOMPARE(selectedKeys(cli, "--match 2fa:* --match tag:* --match sms:* --match pw* --match session:* --match a*"),
+        QStringList({ u"2fa:7"_s, u"sms:campaign:42"_s, u"tag:products"_s }));
+    QCOMPARE(selectedKeys(cli, "--match *"), QStringList());
 }
 
 void CliStuckLocksTest::aPatternAdmitsWhatItSkips()

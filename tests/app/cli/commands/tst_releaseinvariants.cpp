@@ -406,7 +406,7 @@ void ReleaseInvariantsTest::previewShowsTheTtlWithItsUnit()
     ask("SET lock:a web-1:4711");
     const QByteArray preview = "force-release lock:a --any-token --dry-run --act add-ttl --ttl ";
     const CliResult bare = run(preview + "300");
-    QVERIFY2(bare.out.contains("300 ms") && bare.err.contains("300s"), QByteArray(bare.out + bare.err).constData());
+    QVERIFY2(bare.status == 2 && bare.err.contains("300s") && bare.err.contains("300ms"), bare.err.constData());
     for (const char* ttl : { "300ms", "300s", "300000" })
         QCOMPARE(run(preview + ttl).err, "");
     QVERIFY(run(preview + "300s").out.contains("5 m"));

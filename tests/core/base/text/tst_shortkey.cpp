@@ -23,15 +23,15 @@ private Q_SLOTS:
     void pagesKeepTheirMarkup();
 };
 
-static const QByteArray firstJobKey = "lock:job:01936c5e-7d3f-7e0a-9c11-5a2b6d7e8f90";
-static const QByteArray secondJobKey = "lock:job:01936c5e-7d40-7b21-8e57-c3d41f0a66b2";
+static QByteArray firstJobKey() { return "lock:job:01936c5e-7d3f-7e0a-9c11-5a2b6d7e8f90"; }
+static QByteArray secondJobKey() { return "lock:job:01936c5e-7d40-7b21-8e57-c3d41f0a66b2"; }
 
 void ShortKeyTest::randomTextIsShortened()
 {
     const QList<std::pair<QByteArray, QString>> forms {
         { "PHPREDIS_SESSION:k7q2m9x4c1v8b5n3z6l0p2r4t7_LOCK", u"PHPREDIS_SESSION:k7q2m9…_LOCK"_s },
         { "sess_9f86d081884c7d659a2feaa0c55ad015", u"sess_9f86d0…"_s },
-        { firstJobKey, u"lock:job:01936c…"_s },
+        { firstJobKey(), u"lock:job:01936c…"_s },
         { "{user:V1StGXR8_Z5jdHi6B-myT}:lock", u"{user:V1StG…}:lock"_s },
         { "lock:card:4111111111111111", u"lock:card:4111…"_s },
         { "lock:https://example.org/a?api_key=Qm9n+dXNT/ZXNzaW9uS2V5MTIz",
@@ -46,7 +46,7 @@ void ShortKeyTest::randomTextIsShortened()
         QCOMPARE(shortKeyText(text.toUtf8()), text);
         QCOMPARE(withShortKeys(text, { key }), text);
     }
-    QVERIFY(!isShortKeyOf(shortKeyText(firstJobKey).toUtf8(), secondJobKey));
+    QVERIFY(!isShortKeyOf(shortKeyText(firstJobKey()).toUtf8(), secondJobKey()));
 }
 
 void ShortKeyTest::ordinaryKeysStayWhole()
@@ -89,7 +89,7 @@ void ShortKeyTest::generatedTokensAreFound()
 
 void ShortKeyTest::textsHaveTheShortForm()
 {
-    const QByteArrayList keys { firstJobKey, secondJobKey, "it's:9f86d081884c7d659a2feaa0c55ad015" };
+    const QByteArrayList keys { firstJobKey(), secondJobKey(), "it's:9f86d081884c7d659a2feaa0c55ad015" };
     const auto shortened = [&keys](const QString& text) { return withShortKeys(text, keys); };
     for (const QByteArray& key : keys) {
         const QString form = shortKeyText(key);
@@ -102,7 +102,7 @@ void ShortKeyTest::textsHaveTheShortForm()
     QCOMPARE(shortened(u"waits for lock:k7q2m9x4c1v8b5n3z6l0"_s), u"waits for lock:k7q2m…"_s);
     QCOMPARE(shortened(u"list --match 'k7q2m9x4c1v8b5n3z6l0:*'"_s), u"list --match 'k7q2m*:*'"_s);
 
-    const QString row = displayText(firstJobKey) + u"  3 s";
+    const QString row = displayText(firstJobKey()) + u"  3 s";
     QCOMPARE(shortened(row).size(), row.size());
 }
 
@@ -110,7 +110,7 @@ void ShortKeyTest::serversAndHostsStay()
 {
     const QString text = u"api-7d9c5b6f4d-x2kqp on k7q2m9x4c1v8b5n3.example.org: show --uri "
                          "redis://z6l0p2r4t7k7q2m9.example.org --password-file '/run/x4c1v8b5n3z6l0p2r4 t7'"_s;
-    QCOMPARE(withShortKeys(text, { firstJobKey }, { u"k7q2m9x4c1v8b5n3.example.org"_s }), text);
+    QCOMPARE(withShortKeys(text, { firstJobKey() }, { u"k7q2m9x4c1v8b5n3.example.org"_s }), text);
 }
 
 void ShortKeyTest::pagesKeepTheirMarkup()

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void aCrowdIsData_data();
     void aCrowdIsData();
     void aCrowdDisplacesNoLoneKey();
+    void aSharedPrefixMakesNoCrowd();
     void keysThatHaveGoneMakeNoCrowd();
     void possibleLocksAreRanked();
     void aLockWithoutItsTtlIsCountedAndCanBeShown();
@@ -92,7 +93,8 @@ void KeyClassifierTest::aLoneTokenIsPossibleUnderAnyName()
     }
     QVERIFY(!keys.read("heartbeat:mailer", -1, "web-3:4242"));
     QVERIFY(!keys.read("greeting:home", -1, "some words here"));
-    QCOMPARE(keys.classifier.possibleCount(), quint64(4));
+    QVERIFY(!keys.read("compute_online_users", -1, "web-3:8412"));
+    QCOMPARE(keys.classifier.possibleCount(), quint64(5));
 
     // Only its name selects such a key for a release.
     ScannedKeys listed({ .possible = true });
@@ -133,9 +135,18 @@ void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
         keys.read("nightly-report");
 
         QCOMPARE(keys.classifier.possibleCount(), quint64(501));
-        QCOMPARE(keys.sample().first(), "nightly-report");
+        QCOMPARE(keys.sample().constFirst(), "nightly-report");
         QCOMPARE(keys.sample().size(), samplesAll ? 501 : 1 + PossibleSample::mostKeysOfCrowd);
     }
+}
+
+void KeyClassifierTest::aSharedPrefixMakesNoCrowd()
+{
+    ScannedKeys keys;
+    for (int i = 0; i < 300; ++i)
+        keys.read("myapp:" + wordNumber(i) + ':' + wordNumber(i + 1));
+    keys.read("myapp:password:rotate");
+    QVERIFY(keys.sample().contains("myapp:password:rotate"));
 }
 
 void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
