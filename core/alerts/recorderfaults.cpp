@@ -4,6 +4,7 @@
 #include "alerts/alerttext.h"
 #include "base/errortext.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 
 #include <algorithm>
 
@@ -34,8 +35,10 @@ void RecorderFaults::setRules(const AlertFileContents& contents, const QStringLi
         ? QString()
         : AlertText::tr("%n alert rules have errors and are not evaluated: %1", nullptr, pluralCount(names.size()))
               .arg(names.mid(0, mostNamedRejections).join(QStringLiteral(", ")));
-    m_rules.evidence = AlertText::tr("%1. Fix the rules file, and test it with lockscope-cli alerts --check.")
-                           .arg(errors.mid(0, mostNamedRejections).join(QStringLiteral("; ")));
+    m_rules.evidence
+        = textForProgram(AlertText::tr("%1. Fix the rules file, and test it with lockscope-cli alerts --check."),
+            AlertText::tr("%1. Fix the rules file."))
+              .arg(errors.mid(0, mostNamedRejections).join(QStringLiteral("; ")));
 }
 
 void RecorderFaults::remember(const QList<Notice>& saved)

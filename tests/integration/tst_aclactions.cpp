@@ -132,7 +132,7 @@ void AclActionsTest::actsOnOtherLocks()
     QCOMPARE(undo(act(job)), QByteArray());
     QCOMPARE(undo(act(job + " --act shorten --ttl 5m")), QByteArray());
     const QByteArray ours = act(job + " --act take-over --ttl 5m").value(u"operator_token").toString().toUtf8();
-    act("lock:job --act hand-back --new-token worker-3:4242 --expect-token " + ours);
+    act("lock:job --act hand-back --ttl never --new-token worker-3:4242 --expect-token " + ours);
     QCOMPARE(undo(act(job + " --act add-ttl --ttl 5m")), QByteArray());
 
     BlockingClient holder(m_cli->server().socketPath());

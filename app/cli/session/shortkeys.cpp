@@ -108,16 +108,18 @@ Status findWholeKeys(Session& session, bool hasKeys)
         }
     }
 
-    for (qsizetype i = 0; i < invocation.deployment.watch.matches.size(); ++i) {
-        const QByteArray typed = invocation.deployment.watch.matches.at(i);
+    // The search uses the session's options, so it must not see a list that is half replaced.
+    QByteArrayList matches = invocation.deployment.watch.matches;
+    for (QByteArray& typed : matches) {
         const Result<WholeKey> key = isShortKey(typed) ? findWholeKey(session, typed) : WholeKey();
         if (!key)
             return fail(key.error());
         if (*key)
-            invocation.deployment.watch.matches[i] = literalPattern(**key);
+            typed = literalPattern(**key);
         else if (isShortKey(typed))
             session.complain(unknownShortKey(typed).value().detail);
     }
+    invocation.deployment.watch.matches = matches;
     return {};
 }
 

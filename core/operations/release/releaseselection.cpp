@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 #include "families/lonevalue.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
@@ -61,11 +62,13 @@ BlindSpot accidentalKeysSpot(QByteArrayList keys)
     constexpr qsizetype mostNamed = 100;
     std::ranges::sort(keys);
     return { BlindSpot::Kind::NotChecked,
-        SelectionText::tr(
-            "%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look "
-            "the same: %1. To include such keys, add --possible, or select them by a pattern with a "
-            "literal start, by key or by holder",
-            nullptr, pluralCount(keys.size()))
+        textForProgram(
+            SelectionText::tr(
+                "%n keys were skipped because only a random value and a TTL suggest a lock, and sessions look "
+                "the same: %1. To include such keys, add --possible, or select them by a pattern with a "
+                "literal start, by key or by holder",
+                nullptr, pluralCount(keys.size())),
+            SelectionText::tr("Skipped, because only a random value and a TTL suggest a lock: %1"))
             .arg(firstKeysText(keys, mostNamed)) };
 }
 
