@@ -2639,6 +2639,10 @@
         <source>The recorder saves its data again</source>
         <translation>录制器已恢复保存数据</translation>
     </message>
+    <message>
+        <source>%1. Fix the rules file.</source>
+        <translation>%1。请修复规则文件。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>
@@ -22894,6 +22898,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>已跳过 %n 个键，因为只有随机值和 TTL 表明它们可能是锁，而会话看起来也一样：%1。如要包含这些键，请添加 --possible，或通过以字面字符开头的模式、键名或持有者来选择</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Skipped, because only a random value and a TTL suggest a lock: %1</source>
+        <translation>已跳过，因为只有随机值和 TTL 表明它是锁：%1</translation>
     </message>
 </context>
 <context>
