@@ -613,7 +613,15 @@ void WindowCardTest::anIncidentsWidgetsDoNotGrowWithItsBatch()
         const QString recording = live.cli.path(u"%1.lockrec"_s.arg(count));
         QVERIFY(saveIncidents(incidentFileOf(recording), { incident }, mostIncidentFileBytes));
         page->setRecording(recording, true);
-        const auto timeline = [page] { return visibleText(*page->findChild<TimelineView*>()); };
+        // The actions have entries of their own, which are newer than the incident.
+        const auto timeline = [page] {
+            auto* list = page->findChild<QTreeWidget*>(u"incidents"_s);
+            for (int column = 0; column < list->columnCount(); ++column) {
+                if (QTreeWidgetItem* item = list->findItems(u"Abandoned"_s, Qt::MatchStartsWith, column).value(0))
+                    list->setCurrentItem(item);
+            }
+            return visibleText(*page->findChild<TimelineView*>());
+        };
         QTRY_VERIFY2_WITH_TIMEOUT(
             timeline().contains(u"Restore of %1 locks"_s.arg(count)), qPrintable(timeline()), patience);
         QCOMPARE(timeline().count(u"Force-release"), 1);

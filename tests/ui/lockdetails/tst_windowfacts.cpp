@@ -145,7 +145,7 @@ void WindowFactsTest::thePageOfAFreeLockSaysHowItsHoldEnded()
 
     m_server->client.run({ "DEL", key });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        allText(*m_window->visible("currentHold")).contains(u"Free") && shownFacts().contains(u"released after"),
+        allText(*m_window->visible("currentHold")).contains(u"Free") && shownFacts().contains(u"probably released"),
         qPrintable(shownFacts()), patience);
     QCOMPARE(m_server->monitorCalls(), 0);
 }

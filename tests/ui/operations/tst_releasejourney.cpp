@@ -251,7 +251,7 @@ void ReleaseJourneyTest::restoredLocksAreAsOldAsTheRestore()
         const LockRecord* lock = m_window->model()->recordAt(row);
         if (!lock || m_window->model()->isGhost(row))
             continue;
-        QCOMPARE(lock->heldBound(steadyNow()), HeldBound::Exact);
+        QCOMPARE(lock->heldBound(steadyNow()), HeldBound::AtLeast); // the earlier age is only shown
         QVERIFY(lock->heldSince() >= before);
     }
 }
