@@ -214,6 +214,12 @@ void addAnswerEntries(QList<TimelineEntry>& entries, const QList<AnswerEntry>& a
         if (answer.note.sinceMs == 0 || (isAboutSlowHolds && std::ranges::any_of(std::as_const(entries), isItsSlowdown))
             || (answer.rank == AnswerRank::Quiet && std::ranges::any_of(std::as_const(entries), isItsLead)))
             continue;
+
+        // The lead about a job that has stopped lapses after a while, and the note then continues it.
+        entries.removeIf([&answer](const TimelineEntry& entry) {
+            return answer.rank == AnswerRank::Quiet && entry.lead && entry.lead->group.lead.cause == LeadCause::Overdue
+                && entry.lead->group.glob == answer.row.place.second && entry.endedMs >= answer.note.sinceMs;
+        });
         entries.append({ .id = "note " + answer.row.id,
             .atMs = answer.note.sinceMs,
             .rank = answer.rank,

@@ -345,7 +345,8 @@ LockCard timelineCard(const TimelineEntry& entry, const CardContext& context, qi
 
     const TimelineRow row = timelineRow(entry, context, nowMs);
     LockCard card { .verdict = row.event, .tone = row.tone, .subject = wallSecondText(entry.atMs) };
-    card.reason = row.sentence;
+    // A card capitalizes its reason, but a note may begin with a key.
+    (entry.note ? card.next.text : card.reason) = row.sentence;
     if (entry.diagnosis) {
         addDiagnosedSentences(card, HappeningWords::tr("Problem"), entry.diagnosis->problems);
         addDiagnosedSentences(card, HappeningWords::tr("Lead"), entry.diagnosis->leads);

@@ -202,6 +202,7 @@ class TimelineTest final : public QObject {
 private Q_SLOTS:
     void eachEventOfAShiftIsListedOnceAndSurvivesARestart();
     void theHealthyTwinHasNoEntry();
+    void aStoppedJobStaysOneEntry();
     void currentEntriesComeFirstAndTheOthersByTime();
     void repetitionsAreOneEntry();
     void entriesSinceTheLastVisitAreMarked();
@@ -253,6 +254,25 @@ void TimelineTest::theHealthyTwinHasNoEntry()
         const QStringList lines = window.lines();
         QVERIFY2(lines.isEmpty(), qPrintable(lines.join(u'\n')));
     }
+}
+
+void TimelineTest::aStoppedJobStaysOneEntry()
+{
+    replay::Site site({ "key=lock:cron:sync ttl=10s work=100ms pause=6s start=0s until=300s",
+        "key=lock:other ttl=10s work=100ms pause=6s start=0s" });
+    TimelineWindow window(site);
+    window.watch.watchFor(25min);
+    const QList<TimelineEntry> lapsed = window.entries();
+    QVERIFY2(lapsed.size() == 1 && !lapsed.first().isCurrent(), qPrintable(window.lines().join(u'\n')));
+
+    AnswerEntry quiet { .rank = AnswerRank::Quiet };
+    quiet.row.place = { 0, "lock:cron:sync" };
+    quiet.note = { .sentence = u"lock:cron:sync has not been acquired."_s, .sinceMs = lapsed.first().atMs };
+    QList<TimelineEntry> entries = buildTimeline(
+        { .report = window.watch.window(), .notes = window.notes, .nowMs = window.nowMs(), .answers = { quiet } });
+    entries.removeIf([](const TimelineEntry& entry) { return entry.isConnected(); });
+    QCOMPARE(entries.size(), 1);
+    QVERIFY(entries.at(0).isCurrent());
 }
 
 void TimelineTest::currentEntriesComeFirstAndTheOthersByTime()
