@@ -732,9 +732,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     QVERIFY(release);
     const QByteArray released = release->review().at(0).seen.key;
     release->findChild<QLineEdit*>()->setText(u"break the deadlock"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*release, u"Force-release"_s)->isEnabled(), incidentPatience);
-    buttonIn(*release, u"Force-release"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(release->review().finished(), incidentPatience);
+    QVERIFY(releaseRenewedHold(release, incidentPatience));
 
     // The other side must not be the target of the next release.
     for (const LockRecord& lock : host.window.view()->selectedLocks())
@@ -748,3 +746,4 @@ void ProblemPanelTest::theDemoDiagnosesItself()
 
 QTEST_MAIN(lockscope::ProblemPanelTest)
 #include "tst_problempanel.moc"
+#include "ui/renewedrelease.h"

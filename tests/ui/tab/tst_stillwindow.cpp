@@ -322,9 +322,7 @@ void StillWindowTest::releaseOneLock()
     const QPointer<ForceReleaseDialog> dialog = m_tab->forceRelease()->dialog();
     QVERIFY(dialog);
     dialog->findChild<QLineEdit*>()->setText(u"break the deadlock"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*dialog, u"Force-release"_s)->isEnabled(), stillPatience);
-    buttonIn(*dialog, u"Force-release"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog || dialog->review().finished(), stillPatience);
+    QVERIFY(releaseRenewedHold(dialog, stillPatience));
     if (dialog)
         dialog->close();
 
@@ -352,3 +350,4 @@ void StillWindowTest::restartServer()
 
 QTEST_MAIN(lockscope::StillWindowTest)
 #include "tst_stillwindow.moc"
+#include "ui/renewedrelease.h"
