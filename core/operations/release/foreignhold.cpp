@@ -32,7 +32,8 @@ OldValue ttlBeforeExtension(const LockInspection& seen, const ForeignChange& cha
 }
 
 /// A value that cannot be read prevents the undo, but not the change, because a job may depend on that.
-void saveForeignHold(LockTarget& target, const LockInspection& seen, const ForeignChange& change, ForeignHoldHandler done)
+void saveForeignHold(
+    LockTarget& target, const LockInspection& seen, const ForeignChange& change, ForeignHoldHandler done)
 {
     auto identified = [target = QPointer(&target), seen, change, done = std::move(done)](
                           const Result<QList<ServerIdentity>>& servers) mutable {
