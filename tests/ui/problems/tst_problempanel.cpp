@@ -27,6 +27,7 @@
 #include "trace/tracefindingcard.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
+#include "ui/renewedrelease.h"
 #include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
 #include "ui/tabinshell.h"
@@ -746,4 +747,3 @@ void ProblemPanelTest::theDemoDiagnosesItself()
 
 QTEST_MAIN(lockscope::ProblemPanelTest)
 #include "tst_problempanel.moc"
-#include "ui/renewedrelease.h"

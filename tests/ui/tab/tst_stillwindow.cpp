@@ -14,6 +14,7 @@
 #include "trends/groupmetricsview.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
+#include "ui/renewedrelease.h"
 #include "ui/shell/shellfixture.h"
 
 #include <QHeaderView>
@@ -350,4 +351,3 @@ void StillWindowTest::restartServer()
 
 QTEST_MAIN(lockscope::StillWindowTest)
 #include "tst_stillwindow.moc"
-#include "ui/renewedrelease.h"
