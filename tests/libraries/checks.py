@@ -71,11 +71,14 @@ def defaults(stage):
 
     def has_listed_a_hold():
         stage.holder(**options)
-        locks = stage.cli.run('list', '--json').json['locks']
+        locks = stage.cli.run('list', '--json', *(['--possible'] if kind.is_possible_by_default else [])).json['locks']
         found[:] = sorted((lock.get('parts', [lock])[0]['key'], lock['family']) for lock in locks)
         return stage.servers.masters[0].redis.exists(*keys) == len(keys)
     wait_until(has_listed_a_hold, 'a hold outlasts the list')
     expect(found == [(key, kind.family) for key in keys], f'list found {found}')
+    if kind.is_possible_by_default:
+        expect(not stage.cli.run('list', '--json').json['locks'], 'a guess is listed as a lock')
+        expect(f'possible lock: {keys[0]}' in stage.cli.run('list').text, 'list does not name the possible lock')
 
     results = stage.cli.run('force-release', *keys, '--any-token', '--json', *ACTION, status=None).json['results']
     expect({result['outcome'] for result in results} <= {'released', 'already_gone'}, 'the lock was not released')

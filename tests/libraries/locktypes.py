@@ -27,6 +27,7 @@ class LockType:
     killed: str = 'command'
     needs_lease: bool = False  # the library has no default for it
     only_defaults: bool = False  # no other check applies
+    is_possible_by_default: bool = False  # without a TTL or a lock-like name, its token could be an ID
 
     def __str__(self):
         return f'{self.library}/{self.name}'
@@ -75,7 +76,7 @@ LOCK_TYPES = [
              no_waiters='Jobs wait in their queue', no_acquire='Pause the queue', killed='lead'),
     LockType('huey', 'task', 'huey', ('huey.results.billing',), worker='python', no_waiters='waiter',
              no_acquire='hash of this name', killed='lead'),
-    REDIS_PY,
+    replace(REDIS_PY, is_possible_by_default=True),
     replace(REDIS_PY, library='redis-py8.1', worker='python-older'),
     replace(REDIS_PY, library='dogpile', name='mutex', family='dogpile', keys=(f'_lock{NAME}',)),
     replace(REDIS_PY, library='redbeat', name='leader', family='redbeat', keys=('redbeat::lock',)),
