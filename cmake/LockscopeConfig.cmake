@@ -29,8 +29,11 @@ pkg_check_modules(ncurses REQUIRED ncursesw)
 # Later forms hold the date of each file, and a program would differ with every checkout.
 set(LOCKSCOPE_RCC_OPTIONS --format-version 1)
 
+# The project has no C++ modules, and the search for them would preprocess every source once more.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+
 add_library(lockscope_config INTERFACE)
-target_compile_features(lockscope_config INTERFACE cxx_std_20)
+target_compile_features(lockscope_config INTERFACE cxx_std_23)
 target_compile_definitions(lockscope_config INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_URL_CAST_FROM_STRING
     QT_NO_FOREACH QT_NO_KEYWORDS QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_USE_QSTRINGBUILDER)

@@ -2,7 +2,7 @@
 # Run by `cmake --install` of a Linux build from the conda ENVIRONMENT, which is deleted with the checkout. Moves the PROGRAMS (given by
 # their paths in the build folder) from BINDIR to lib/lockscope, copies what they need to that folder, and leaves launchers in BINDIR.
 # The copy keeps the layout of the environment, because Qt finds its plugins and translations relative to its libraries.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_PREFIX NORMALIZE OUTPUT_VARIABLE prefix)
 cmake_path(ABSOLUTE_PATH BINDIR BASE_DIRECTORY "${prefix}")
 cmake_path(APPEND prefix lib lockscope OUTPUT_VARIABLE private)

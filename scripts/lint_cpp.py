@@ -32,7 +32,7 @@ def compile_flags(build: Path) -> list[str]:
                 includes[word] = None
             elif word.startswith("-D"):
                 macros.setdefault(word.partition("=")[0], word)
-    return ["-std=c++20", "-fPIC", "-fno-exceptions", *includes, *macros.values()]
+    return ["-std=c++2b", "-fPIC", "-fno-exceptions", *includes, *macros.values()]
 
 
 def is_test(file: str) -> bool:
