@@ -7,6 +7,7 @@
 #include "assessment/holdage.h"
 #include "assessment/rules/rules.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
@@ -113,7 +114,10 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
     if (verdict.renewalInterval.count() > 0) {
         const bool areMissing = verdict.haveRenewalsStopped || verdict.haveRenewalsPaused;
         const QString every = areMissing ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");
-        lines += { CardWords::tr("Renewals"), every.arg(durationText(verdict.renewalInterval)), areMissing };
+        const Milliseconds interval = verdict.renewalInterval;
+        const QString length
+            = interval < Milliseconds(100) ? measuredLengthText(interval.count()) : durationText(interval);
+        lines += { CardWords::tr("Renewals"), every.arg(length), areMissing };
     }
     if (lock.family != FamilyId::None)
         lines += { CardWords::tr("Library"), FamilyRegistry::instance().name(lock.family) };

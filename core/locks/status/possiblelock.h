@@ -5,7 +5,7 @@
 
 namespace lockscope {
 
-/// More keys with similar names are a crowd. Where reads affect eviction, a scan reads only one more than this.
+/// A key to which more keys are similar is one of a crowd.
 inline constexpr qsizetype mostSimilarKeys = 15;
 
 /// A key with mixed evidence, which no rule judges. A value.

@@ -35,7 +35,8 @@ bool KeyCrowds::add(const Circles& key)
 {
     const qsizetype before = m_crowds.size();
     for (const Circle& circle : key) {
-        if (++m_counts[circle.id] > circle.mostKeys && m_crowds.size() < mostCrowds)
+        const qsizetype others = m_counts[circle.id]++ + (m_areReadsScreened ? 1 : 0);
+        if (others > circle.mostOthers && m_crowds.size() < mostCrowds)
             m_crowds.insert(circle.id);
     }
     return m_crowds.size() > before;
@@ -60,7 +61,7 @@ qsizetype KeyCrowds::companyOf(const Circles& key) const
 {
     qsizetype most = 1;
     for (const Circle& circle : key) {
-        if (circle.mostKeys == mostSimilarKeys)
+        if (circle.mostOthers == mostSimilarKeys)
             most = std::max(most, m_counts.value(circle.id));
     }
     return most;

@@ -15,12 +15,15 @@ public:
     /// A set of similar names.
     struct Circle {
         quint64 id = 0;
-        qsizetype mostKeys = 0; ///< with more, it is a crowd
+        qsizetype mostOthers = 0; ///< if a key has more others beside it, the circle is a crowd
     };
     using Circles = QVarLengthArray<Circle, 8>;
 
     /// The circles to which the key belongs.
     [[nodiscard]] static Circles circlesOf(QByteArrayView key);
+
+    /// Where reads affect eviction, a scan reads only `mostSimilarKeys` + 1 lookalikes, so that many may be any number.
+    void setReadsScreened(bool areScreened) { m_areReadsScreened = areScreened; }
 
     /// Counts a key that is in no crowd. Returns whether it has made one.
     bool add(const Circles& key);
@@ -34,6 +37,7 @@ public:
 private:
     QHash<quint64, qsizetype> m_counts; // by circle
     QSet<quint64> m_crowds;
+    bool m_areReadsScreened = false;
 };
 
 } // namespace lockscope

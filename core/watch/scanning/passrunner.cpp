@@ -89,6 +89,7 @@ PassRunner::~PassRunner() { m_queue.setScreen(nullptr); }
 void PassRunner::setReadEffect(ReadEffect effect, bool countsReads)
 {
     m_selector.setReadEffect(effect, countsReads);
+    m_tracker.setReadsScreened(effect != ReadEffect::None);
     if (effect != ReadEffect::None)
         m_backfill.stop();
 }

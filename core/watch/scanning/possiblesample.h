@@ -27,6 +27,8 @@ public:
 
     /// Whether to keep all keys of a crowd, up to `mostCrowdedKeys`. Returns true if some may be missing now.
     bool keepCrowds(bool keeps);
+    /// As in KeyCrowds.
+    void setReadsScreened(bool areScreened) { m_crowds.setReadsScreened(areScreened); }
 
     /// Call for each reading of a possible lock.
     void note(qint32 database, const LockLook& look, const EarlierHolds& earlier);

@@ -45,6 +45,8 @@ public:
     void setRegistry(const FamilyRegistry& registry);
     void setServed(const FamilySet& families);
     void setMarks(const KeyMarks& marks) { m_options.marks = marks; }
+    /// As in KeyCrowds.
+    void setReadsScreened(bool areScreened) { m_possibleSample.setReadsScreened(areScreened); }
     /// Sets Options::samplesAllPossible. Returns true if the keys have to be classified again for that.
     bool sampleAllPossible(bool all) { return m_possibleSample.keepCrowds(all); }
 

@@ -87,6 +87,8 @@ public:
     /// one is told of silently, since on the server nothing has changed.
     void setRegistry(const FamilyRegistry& registry);
 
+    /// As in KeyCrowds.
+    void setReadsScreened(bool areScreened) { m_classifier.setReadsScreened(areScreened); }
     /// Sets Options::samplesAllPossible. Returns true if the keys have to be scanned again for that.
     bool sampleAllPossible(bool all);
     /// What is known of single keys has changed for this one: it has to be read.

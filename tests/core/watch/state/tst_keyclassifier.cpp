@@ -118,12 +118,16 @@ void KeyClassifierTest::aCrowdIsData_data()
 void KeyClassifierTest::aCrowdIsData()
 {
     QFETCH(const QByteArray, form);
-    ScannedKeys keys;
-    for (int i = 0; i < 40; ++i) {
-        keys.read(QByteArray(form).replace("%", wordNumber(i)));
-        QCOMPARE(keys.classifier.possibleCount(), quint64(i < 15 ? i + 1 : 0));
+    for (const bool areReadsScreened : { false, true }) {
+        ScannedKeys keys;
+        keys.classifier.setReadsScreened(areReadsScreened);
+        const int most = areReadsScreened ? 15 : 16;
+        for (int i = 0; i < 40; ++i) {
+            keys.read(QByteArray(form).replace("%", wordNumber(i)));
+            QCOMPARE(keys.classifier.possibleCount(), quint64(i < most ? i + 1 : 0));
+        }
+        QVERIFY(keys.sample().isEmpty());
     }
-    QVERIFY(keys.sample().isEmpty());
 }
 
 void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
