@@ -12,6 +12,7 @@ option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
 option(LOCKSCOPE_SHARED "Build shared libraries, so that an edit does not relink the tests; not for installation" OFF)
 option(LOCKSCOPE_MODULES "With LOCKSCOPE_SHARED: a library for each module of core, so that a unit test builds fewer" OFF)
+option(LOCKSCOPE_STATIC_RUNTIME "With GCC on Linux: link the C++ runtime into the programs, because that of the system may be older" ON)
 option(LOCKSCOPE_WERROR "Treat warnings as errors" OFF)
 # A batch size implies the quick build, so that existing build folders keep their behavior.
 set(quick_by_default OFF)

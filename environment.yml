@@ -5,9 +5,11 @@ channels:
   - conda-forge
 dependencies:
   # Build
-  - c-compiler
-  - cxx-compiler
-  - cmake >=3.25
+  - sel(linux): gcc >=16
+  - sel(linux): gxx >=16
+  - sel(osx): c-compiler
+  - sel(osx): cxx-compiler
+  - cmake >=4.4
   - ninja
   - pkg-config
   - qt6-main >=6.4
@@ -24,7 +26,7 @@ dependencies:
   - jq
   - zsh
   - fish
-  - python
+  - python >=3.15
   - redis-py
   - dogpile.cache
   - prometheus_client

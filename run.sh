@@ -27,7 +27,7 @@ done
 
 if [[ $shows == help ]]; then
     echo "run.sh [--no-install] [--conda] [options of lockscope]: installs missing packages, builds, and starts lockscope; --no-install only lists them."
-    echo "Where Debian's packages cannot be used, or with --conda, it builds from a conda-forge environment in build/conda-env, without root."
+    echo "Without GCC $least_gcc, CMake $least_cmake and Debian's packages, or with --conda, it builds from a conda-forge environment in build/conda-env, without root."
     echo "Without --uri or --connection it opens the sandbox, a private server with a demo workload; without a display it watches in the terminal."
 fi
 

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # test.sh [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
 # With -R NAME, it builds only what those tests need, in the dev preset unless --release is specified.
-# test.sh --libraries [--newest] [PATTERN…] tests the CLI against real lock libraries instead, which needs Java, Go and Node.js.
+# test.sh --libraries [--newest] [PATTERN…] tests the CLI against real lock libraries instead, which needs the languages in
+# tests/libraries/README.md.
 set -euo pipefail
 script=${BASH_SOURCE[0]}
 while [[ -L $script ]]; do
@@ -37,11 +38,7 @@ quiet=(--)
 [[ -t 1 ]] || quiet+=(--quiet)
 
 if [[ $libraries == yes ]]; then
-    read -r -d '' -a toolchains < <(missing_toolchains) || true
-    if [[ -n ${toolchains[*]:-} ]] && ! try_packages "$install" "${toolchains[@]}"; then
-        complain "--libraries needs ${toolchains[*]} or their equivalents on the PATH: $obstacle"
-        exit 2
-    fi
+    tests/libraries/run.sh --check
     say "building the CLI (build/$preset)"
     build_preset "$root" "$preset" --target lockscope-cli "${quiet[@]}"
     exec tests/libraries/run.sh "build/$preset/app/cli/lockscope-cli" "${options[@]:1}"

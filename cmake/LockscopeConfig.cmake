@@ -74,14 +74,26 @@ function(lockscope_add_library target)
         add_library(${target} STATIC ${ARGN})
     endif()
 endfunction()
+# A conda installation carries its runtime. Shared libraries and sanitizers need the one that the whole process uses.
+if(LOCKSCOPE_STATIC_RUNTIME AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+        AND NOT (LOCKSCOPE_CONDA_ENVIRONMENT OR LOCKSCOPE_SHARED OR LOCKSCOPE_SANITIZE))
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -static-libstdc++ LOCKSCOPE_HAS_STATIC_RUNTIME) # some distributions package it separately
+    if(LOCKSCOPE_HAS_STATIC_RUNTIME)
+        # Qt still loads the system's libstdc++. The copy exports nothing, so that it replaces no part of that library.
+        set(LOCKSCOPE_RUNTIME_OPTIONS -static-libstdc++ -static-libgcc LINKER:--exclude-libs,libstdc++.a)
+    endif()
+endif()
+# Sets the link options of a program that is installed.
+function(lockscope_link_program target)
+    target_link_options(${target} PRIVATE ${LOCKSCOPE_RUNTIME_OPTIONS} ${LOCKSCOPE_QUICK_PROGRAM_OPTIONS})
+endfunction()
 if(LOCKSCOPE_QUICK_BUILD)
     include(LockscopeQuickBuild)
 else()
     # Optimization and the linker are the packager's choice. As in the quick build, these targets go without a warning that
-    # GCC 14 gives wrongly when an expected that holds an error is moved.
+    # GCC gives wrongly when an expected that holds an error is moved.
     set(LOCKSCOPE_LIGHTLY $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-    function(lockscope_link_program target)
-    endfunction()
     function(lockscope_run_moc target)
         set_target_properties(${target} PROPERTIES AUTOMOC ON)
     endfunction()

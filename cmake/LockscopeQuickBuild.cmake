@@ -18,7 +18,7 @@ endif()
 
 # Some two hundred tests are linked: mold takes a fifth of the time.
 find_program(MOLD_PROGRAM mold)
-if(MOLD_PROGRAM AND NOT LOCKSCOPE_CONDA_ENVIRONMENT AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1)
+if(MOLD_PROGRAM AND NOT LOCKSCOPE_CONDA_ENVIRONMENT AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_link_options(-fuse-ld=mold)
 endif()
 
@@ -26,7 +26,7 @@ endif()
 # a third off its time to compile. GCC's manual says of -Wmaybe-uninitialized that it errs the more the less is optimised.
 string(REPLACE "-O3" "-O2" CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(LOCKSCOPE_LIGHTLY $<$<CONFIG:Release>:-Og> $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Wno-maybe-uninitialized>)
-# From GCC 13 on -O2 turns these on, and no precompiled header is read where they differ.
+# With GCC, -O2 turns these on, and no precompiled header is read where they differ.
 check_cxx_compiler_flag(-munroll-only-small-loops LOCKSCOPE_UNROLLS_SMALL_LOOPS)
 if(LOCKSCOPE_UNROLLS_SMALL_LOOPS)
     list(APPEND LOCKSCOPE_LIGHTLY $<$<CONFIG:Release>:-munroll-only-small-loops> $<$<CONFIG:Release>:-mvzeroupper>)
@@ -38,11 +38,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 
 # What is installed loads only what it uses, cannot be bent after its start, and has the same bytes wherever it is built: mold may be there or not.
-function(lockscope_link_program target)
-    if(LINUX)
-        target_link_options(${target} PRIVATE $<$<CONFIG:Release>:-fuse-ld=bfd;LINKER:--as-needed,-z,relro,-z,now>)
-    endif()
-endfunction()
+if(LINUX)
+    set(LOCKSCOPE_QUICK_PROGRAM_OPTIONS $<$<CONFIG:Release>:-fuse-ld=bfd> $<$<CONFIG:Release>:LINKER:--as-needed,-z,relro,-z,now>)
+endif()
 
 add_custom_target(moc COMMENT "All that moc generates, for tools that read the sources one by one")
 

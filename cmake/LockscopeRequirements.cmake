@@ -14,8 +14,9 @@ function(lockscope_require name found least)
 endfunction()
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    lockscope_require(GCC "${CMAKE_CXX_COMPILER_VERSION}" 12)
+    lockscope_require(GCC "${CMAKE_CXX_COMPILER_VERSION}" 16)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # The linters and the sanitizer build use Debian 12's Clang.
     lockscope_require(Clang "${CMAKE_CXX_COMPILER_VERSION}" 14)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "AppleClang")
     lockscope_require("Apple Clang" "${CMAKE_CXX_COMPILER_VERSION}" 15)

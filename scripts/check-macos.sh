@@ -39,7 +39,7 @@ ensure_dependencies "$root" yes conda
 
 cd "$root"
 run_quietly cmake --preset conda -B "$output" --log-level=ERROR -DLOCKSCOPE_TESTS="$tests" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
-    -DLOCKSCOPE_DBUS=OFF -DCMAKE_CXX_SCAN_FOR_MODULES=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
+    -DLOCKSCOPE_DBUS=OFF "-DCMAKE_CXX_COMPILER_LAUNCHER=$script;--compile"
 # Test objects wait for the programs, which cannot be linked, so the compile commands are run without ninja's ordering.
 ninja -C "$output" --quiet moc
 mapfile -t objects < <(ninja -C "$output" -t targets all | sed -n '/qrc_/d; s/^\(.*\.o\): CXX_COMPILER.*/\1/p')

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # package.sh [--install | --portable | --portable-window | --all]: makes the packages lockscope and lockscope-cli for the Debian that it runs on, in
 # build/packages. It builds in build/debian with the flags of dpkg-buildflags. DEB_BUILD_PROFILES=pkg.lockscope.nogui omits the window.
+# If the compiler or CMake on the PATH is too old, it uses those of toolchain.sh.
 # --install installs them, too. The others make an archive as well that runs on any Linux of this kind of processor: it carries its libraries, that
 # of C included, and only takes redis-server (for sandbox:) and ssh from the machine. --portable: lockscope-cli; --portable-window: both programs;
 # --all: both archives.
@@ -20,6 +21,7 @@ packages | --install) ;;
 esac
 
 ensure_packages yes "${needed[@]}"
+ensure_toolchain "$root"
 cd "$root"
 made=$root/build/packages
 version=$(dpkg-parsechangelog --show-field Version)

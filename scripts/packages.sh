@@ -4,8 +4,11 @@
 # Sourced by run.sh and test.sh: the one list of distribution packages, and how they get here. The names are the same in
 # Debian 12 and Debian 13. Other systems use environment.yml. These three scripts must also work on macOS, with bash 3.2 and BSD tools.
 
+# The compiler and CMake come from the PATH, because Debian's are too old. The CMake files and environment.yml have the same limits.
+least_gcc=16 least_clang=14 least_cmake=4.4 least_qt=6.4
+
 packages_build=(
-    cmake ninja-build g++ pkg-config
+    binutils libc6-dev ninja-build pkg-config
     qt6-base-dev qt6-svg-dev qt6-l10n-tools
     libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev
     qtkeychain-qt6-dev
@@ -48,17 +51,6 @@ complain() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
 
 has_program() { command -v "$1" >/dev/null; }
 
-# Prints the packages of the toolchains that tests/libraries needs and that are not on the PATH.
-missing_toolchains() {
-    has_program javac || echo default-jdk-headless
-    has_program mvn || echo maven
-    has_program go || echo golang-go
-    has_program node || echo nodejs
-    has_program npm || echo npm
-    python3 -c 'import ensurepip' 2>/dev/null || echo python3-venv
-    [[ -s /etc/ssl/certs/ca-certificates.crt || $(uname) != Linux ]] || echo ca-certificates
-}
-
 # macOS has a display unless the user has logged in through SSH.
 has_display() {
     if [[ $(uname) == Darwin ]]; then
@@ -80,22 +72,36 @@ missing_packages() {
 # Prints the version of a package that apt would install, or nothing.
 candidate_version() { LC_ALL=C apt-cache policy "$1" 2>/dev/null | sed -n '2,3s/^ *Candidate: \([0-9]\)/\1/p'; }
 
-# Prints the first package whose installed version, or else the version that apt offers, is too old. cmake/LockscopeRequirements.cmake
-# has the same limits.
+# too_old NAME VERSION LEAST: prints the reason and succeeds if the version is empty or lower than LEAST.
+too_old() {
+    if [[ -z $2 ]]; then
+        echo "Lockscope needs $1 $3 or later, but none was found"
+    elif [[ $(printf '%s\n' "$3" "$2" | sort -t . -k 1,1n -k 2,2n | sed -n 1p) != "$3" ]]; then
+        echo "Lockscope needs $1 $3 or later, but this system has $2"
+    else
+        return 1
+    fi
+}
+
+# Prints why the compiler or the CMake that a build would use is unsuitable, or nothing.
+outdated_toolchain() (
+    leave_active_environment
+    name=GCC least=$least_gcc
+    read -r -a compiler <<<"${CXX:-c++}"
+    [[ $("${compiler[@]}" --version 2>/dev/null) != *clang* ]] || name=Clang least=$least_clang
+    too_old "$name" "$("${compiler[@]}" -dumpversion 2>/dev/null)" "$least" ||
+        too_old CMake "$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p')" "$least_cmake" || true
+)
+
+# Prints why the installed Qt, or else the one that apt offers, is too old, or nothing.
 outdated_package() {
-    local limit package version
-    for limit in cmake=3.25 g++=4:12 qt6-base-dev=6.4; do
-        package=${limit%=*}
-        if [[ -z $(missing_packages "$package") ]]; then
-            version=$(dpkg-query --show --showformat '${Version}\n' "$package" | sed -n 1p)
-        else
-            version=$(candidate_version "$package")
-        fi
-        if [[ -n $version ]] && dpkg --compare-versions "$version" lt "${limit#*=}"; then
-            echo "this system has $package ${version#*:}, but Lockscope needs ${limit##*[=:]} or later"
-            return
-        fi
-    done
+    local version
+    if [[ -z $(missing_packages qt6-base-dev) ]]; then
+        version=$(dpkg-query --show --showformat '${Version}\n' qt6-base-dev | sed -n 1p)
+    else
+        version=$(candidate_version qt6-base-dev)
+    fi
+    [[ -z $version ]] || too_old Qt "${version#*:}" "$least_qt" || true
 }
 
 as_root() {
@@ -104,12 +110,14 @@ as_root() {
 
 is_root_without_password() { [[ $(id -u) == 0 ]] || sudo -n true 2>/dev/null; }
 
+uses_debian_packages() { has_program dpkg-query && has_program apt-get; }
+
 # try_packages yes|no PACKAGE…: installs what is missing, unless the first argument is no. On failure, $obstacle is the reason.
 try_packages() {
     local may_install=$1 missing package
     shift
     obstacle="this system does not use Debian packages"
-    has_program dpkg-query && has_program apt-get || return 1
+    uses_debian_packages || return 1
     obstacle=$(outdated_package)
     [[ -z $obstacle ]] || return 1
     read -r -d '' -a missing < <(missing_packages "$@") || true
@@ -161,6 +169,20 @@ ensure_packages() {
     try_packages "$@" || { complain "$obstacle" && exit 2; }
 }
 
+# ensure_toolchain ROOT: for scripts that need Debian's libraries. If the compiler or CMake is too old, puts those of toolchain.sh on the
+# PATH, or exits with status 2.
+ensure_toolchain() {
+    local outdated
+    outdated=$(outdated_toolchain)
+    if [[ -n $outdated ]]; then
+        say "using build/toolchain ($outdated)"
+        PATH=$1/build/toolchain/bin:$PATH
+        "$1/scripts/toolchain.sh" || exit 2
+        unset CC CXX
+    fi
+    leave_active_environment
+}
+
 # Prints the conda tool to use, or nothing. A tool that is only a shell function exports the path of its program.
 conda_tool() {
     local tool
@@ -209,7 +231,8 @@ ensure_conda_environment() (
     say "creating build/conda-env from conda-forge with $tool"
     rm -rf "$folder" "$1/build/conda"
     # Unlike `env create`, this command ignores the user's other channels with all three tools.
-    IFS=$'\n' read -r -d '' -a specs < <(sed -n '/^dependencies:/,$s/^ *- //p' "$1/environment.yml") || true
+    [[ $(uname) == Darwin ]] && system=osx || system=linux
+    IFS=$'\n' read -r -d '' -a specs < <(sed -n "s/sel($system): //; /sel(/d; /^dependencies:/,\$s/^ *- //p" "$1/environment.yml") || true
     run_quietly "$tool" create --yes --prefix "$folder" --override-channels --channel conda-forge "${specs[@]}" ||
         { complain "$tool could not create the environment" && exit 2; }
     echo "$wanted" >"$folder/.created"
@@ -225,15 +248,20 @@ leave_active_environment() {
     unset CONDA_PREFIX CC CXX CFLAGS CXXFLAGS CPPFLAGS LDFLAGS CMAKE_PREFIX_PATH PKG_CONFIG_PATH
 }
 
-# ensure_dependencies ROOT yes|no auto|conda PACKAGE…: provides Debian's packages if possible, and otherwise the conda-forge environment,
-# whose programs then come first on the PATH. Sets $preset to the CMake preset to build.
+# ensure_dependencies ROOT yes|no auto|conda PACKAGE…: provides Debian's packages if that is possible and the toolchain is recent
+# enough, and otherwise the conda-forge environment, whose programs then come first on the PATH. Sets $preset to the preset to build.
 ensure_dependencies() {
     local root=$1 may_install=$2 may_use_apt=$2 source=$3
     shift 3
-    preset=release obstacle="--conda was specified"
+    preset=release obstacle=
+    if [[ $source == conda ]]; then
+        obstacle="--conda was specified"
+    elif uses_debian_packages; then
+        obstacle=$(outdated_toolchain)
+    fi
     # A user who has declined sudo is not asked for the password on every run.
     [[ ! -f $root/build/conda-env/.created ]] || is_root_without_password || may_use_apt=no
-    if [[ $source == auto ]] && try_packages "$may_use_apt" "$@"; then
+    if [[ -z $obstacle ]] && try_packages "$may_use_apt" "$@"; then
         leave_active_environment
         return
     fi

@@ -2,8 +2,8 @@
 # shellcheck shell=bash
 # Sourced by package.sh: archives with programs and all that they load, the C library included, for any Linux of this kind of processor.
 
-# Prints the libraries that programs and plugins load, each once.
-libraries_of() { ldd "$@" | sed -n 's/.* => \(\/[^ ]*\) .*/\1/p' | sort -u; }
+# Prints the libraries that programs and plugins load, each once. Debian's come first, also if a compiler has registered its runtime.
+libraries_of() { LD_LIBRARY_PATH=/usr/lib/$(dpkg-architecture --query DEB_HOST_MULTIARCH) ldd "$@" | sed -n 's/.* => \(\/[^ ]*\) .*/\1/p' | sort -u; }
 
 # Prints the place of a library that is loaded by its name while a program runs.
 library_named() { /sbin/ldconfig -p | sed -n "s/^\t${1//./\\.} .* => //p" | head -n 1; }

@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # try-fresh.sh [--again] [--packages | --conda] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
 # minimal Debian (bookworm, trixie): a debootstrap root, entered by chroot in namespaces of its own. Fails on any warning
-# of the compiler, and if a service was enabled, masked or started.
-# --again goes on in the root of the last time, with its packages and its build. Needs root and
+# of the compiler, and if a service was enabled, masked or started. The root gets this machine's micromamba, with which toolchain.sh
+# installs GCC and CMake before the two commands.
+# --again goes on in the root of the last time, with its packages and its build. Needs root, micromamba and
 # debootstrap; the mirror is that of this machine's own apt. ../packages is a copy of build/packages. Roots: $LOCKSCOPE_ROOTS, by default
 # /var/tmp/lockscope-roots.
 # --packages builds the packages instead, installs them in a second fresh root that has neither a checkout nor a compiler, and
 # runs try-installed.sh there. DEB_BUILD_OPTIONS and DEB_BUILD_PROFILES are passed on.
-# --conda runs the two commands as a user without root who has only git and this machine's micromamba. Use it with bullseye, which stands
+# --conda runs the two commands as a user without root who has only git and micromamba. Use it with bullseye, which stands
 # for any older distribution. The package cache of micromamba is kept between runs.
 set -euo pipefail
 source_root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
@@ -65,13 +66,13 @@ services() (
 
 [[ -d $pristine ]] || make_pristine
 [[ $again == yes ]] || copy_pristine "$fresh"
+install "$(command -v micromamba)" "$fresh/usr/local/bin/micromamba"
+# The root shares this machine's network, so it must trust the same certificate authorities.
+cp /etc/ssl/certs/ca-certificates.crt "$fresh/etc/ssl/certs"
 home=/root as_user=()
 if [[ $conda == yes ]]; then
     home=/home/tester
     grep -q '^tester:' "$fresh/etc/passwd" || chroot "$fresh" useradd --create-home --shell /bin/bash --password '*' tester
-    install "$(command -v micromamba)" "$fresh/usr/local/bin/micromamba"
-    # The root shares this machine's network, so it must trust the same certificate authorities.
-    cp /etc/ssl/certs/ca-certificates.crt "$fresh/etc/ssl/certs"
     [[ ! -d $roots/conda-cache || $again == yes ]] || cp -al "$roots/conda-cache" "$fresh$home/cache"
     as_user=(HOME="$home" USER=tester CONDA_PKGS_DIRS="$home/cache" setpriv --reuid tester --regid tester --init-groups --pdeathsig keep)
 fi
@@ -94,6 +95,10 @@ cd lockscope
 if (($#)); then
     "$@"
     exit
+fi
+if ((EUID == 0)); then
+    scripts/toolchain.sh
+    PATH=$PWD/build/toolchain/bin:$PATH
 fi
 echo "== ./run.sh, until the window starts"
 SECONDS=0

@@ -80,6 +80,7 @@ open_page() {
 }
 
 export HOME=$folder XDG_RUNTIME_DIR=$folder QT_QPA_PLATFORM=xcb LOCKSCOPE_LANGUAGE=en LC_ALL=C.UTF-8
+export PATH=/usr/bin:$PATH # python3-redis belongs to Debian's python3
 unset XDG_{CONFIG,DATA,STATE,CACHE}_HOME DBUS_SESSION_BUS_ADDRESS WAYLAND_DISPLAY LOCKSCOPE_URI LOCKSCOPE_ENVIRONMENT
 
 start Xvfb -displayfd 3 -screen 0 "${width}x${height}x24" -nolisten tcp 3>"$folder/display"

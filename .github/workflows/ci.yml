@@ -46,10 +46,9 @@ jobs:
           persist-credentials: false
       - name: Trust the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - if: matrix.command == '.ci/run' # for the current servers
-        uses: mamba-org/setup-micromamba@v2
+      - uses: ./.github/actions/toolchain
         with:
-          init-shell: none
+          libraries: ${{ matrix.command == '.ci/run' }}
       - name: Build and test
         run: ${{ matrix.command }}
 
@@ -72,7 +71,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      # Not on Ubuntu, where a fallback to conda-forge would hide a missing package.
+      - if: runner.os == 'Linux'
+        uses: ./.github/actions/toolchain
       - if: runner.os == 'macOS'
         uses: mamba-org/setup-micromamba@v2
         with:
@@ -81,6 +81,8 @@ jobs:
       - name: Start the CLI
         run: |
           test -s "$RUNNER_TEMP/lockscope.png"
+          # On Ubuntu, a fallback to conda-forge would hide a missing package.
+          test "$RUNNER_OS" = macOS || test ! -e build/conda-env
           PATH=$PATH:$PWD/build/conda-env/bin build/*/app/cli/lockscope-cli --uri sandbox: acquire lock:ci -- true
       - run: ./test.sh
         # The tests that read /proc or expect bin/lockscope fail on macOS.

@@ -19,7 +19,12 @@ jobs:
     env:
       LC_ALL: C.UTF-8
     steps:
+      - name: Install certificates
+        run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchain
+        with:
+          libraries: "true"
       - run: ./test.sh --libraries --newest

@@ -11,7 +11,7 @@ namespace lockscope {
 
 template <typename Signature> class UniqueFunction;
 
-/// A callable that is moved, never copied: std::move_only_function, which GCC 12 has in C++23 mode only. Captures of up
+/// A callable that is moved, never copied: std::move_only_function, which libc++ does not have. Captures of up
 /// to 48 bytes need no allocation; the read pipeline makes two of these a key.
 template <typename R, typename... Args> class UniqueFunction<R(Args...)> {
 public:

@@ -232,7 +232,7 @@ void CheckCachesTest::everyStepIsTimedAndCanFailTheRun()
     checkouts.write("first/scripts/packages.sh", R"(packages_build=() packages_run=() packages_test=()
         packages_lint=() packages_sanitize=()
         say() { echo "$*"; }; complain() { echo "$*"; }
-        missing_toolchains() { :; }; ensure_packages() { :; }; build_preset() { :; })");
+        ensure_toolchain() { :; }; ensure_packages() { :; }; build_preset() { :; })");
     checkouts.write("first/tests/libraries/run.sh", "#!/bin/sh\n");
     checkouts.write("first/scripts/try-servers.sh", "#!/bin/sh\n[ $FAILING != servers ]\n");
     checkouts.write("first/scripts/lint.sh", "#!/bin/sh\n[ $FAILING != linters ]\n");

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void everyFileIsThere();
     void nothingNeedsTheCheckout();
     void noLibraryComesFromTheCheckout();
+    void noLibraryComesFromTheCompiler();
     void thePackagesAgreeWithTheBuild();
     void programsAreFoundUnderAnyFolder_data();
     void programsAreFoundUnderAnyFolder();
@@ -119,6 +120,25 @@ void InstallTest::noLibraryComesFromTheCheckout()
     if (loaded.isEmpty())
         QSKIP("the dynamic linker of glibc is not installed");
     QCOMPARE(loaded.filter(lockscope::sourceDir("/")), QStringList());
+}
+
+/// The libstdc++ of Debian is older than the compiler's.
+void InstallTest::noLibraryComesFromTheCompiler()
+{
+#if !defined(Q_OS_LINUX) || defined(Q_CC_CLANG) || defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+    QSKIP("only GCC on Linux links the runtime statically, and not with sanitizers");
+#endif
+    if (QFileInfo::exists(installed("lib/lockscope/bin")))
+        QSKIP("a conda installation carries its runtime");
+    SKIP_WITHOUT(QStringLiteral("readelf"));
+    QStringList arguments { QStringLiteral("--dynamic"), installed("bin/lockscope-cli") };
+#ifdef LOCKSCOPE_HAS_GUI
+    arguments << installed("bin/lockscope");
+#endif
+    const Ended listed = run(QStandardPaths::findExecutable(QStringLiteral("readelf")), arguments);
+    QVERIFY2(listed.status == 0 && listed.output.contains(u"libQt6Core"), qPrintable(listed.output));
+    static const QRegularExpression runtime(QStringLiteral(R"(libstdc\+\+|libgcc_s|\(RPATH\)|\(RUNPATH\))"));
+    QCOMPARE(listed.output.split(u'\n').filter(runtime), QStringList());
 }
 
 void InstallTest::everyFileIsThere_data()
@@ -247,10 +267,10 @@ void InstallTest::thePackagesAgreeWithTheBuild()
     static const QRegularExpression remark(QStringLiteral("#[^\n]*"));
     const QString needed = list.match(textOf("scripts/packages.sh")).captured(1).remove(remark);
     const QString control = textOf("debian/control");
-    QVERIFY(needed.contains(QStringLiteral("cmake")));
+    QVERIFY(needed.contains(QStringLiteral("ninja-build")));
     for (const QString& package : needed.simplified().split(QLatin1Char(' '))) {
-        // The compiler is there wherever packages are built.
-        QVERIFY2(package == QStringLiteral("g++") || control.contains(package), qPrintable(package));
+        const bool isBuildEssential = package == u"binutils" || package == u"libc6-dev";
+        QVERIFY2(isBuildEssential || control.contains(package), qPrintable(package));
     }
 }
 

@@ -24,6 +24,12 @@ struct ScriptResult {
     QByteArray calls; ///< one line for each call of a stub
 };
 
+/// Shell code that answers `cmake --version`.
+QByteArray cmakeVersionReply(const QByteArray& version)
+{
+    return "[ \"$1\" != --version ] || { echo cmake version " + version + "; exit; }\n";
+}
+
 /// A copy of the scripts on a simulated system. Its PATH has a few POSIX tools, and stubs that only log their calls.
 class StubSystem {
 public:
@@ -38,14 +44,15 @@ public:
         stub("uname", "echo Linux");
         stub("id", "echo 1000");
         stub("ctest", "");
+        addCompiler("g++ (GCC)", "16.2.0");
         stub("cmake",
             R"([ "$1" = --preset ] || exit 0
             mkdir -p build/$2/app/gui build/$2/app/cli && touch build/$2/build.ninja
             ln -sf "$SYSTEM/program" build/$2/app/gui/lockscope
             ln -sf "$SYSTEM/program" build/$2/app/cli/lockscope-cli)");
         write("program", "#!/bin/sh\necho \"started ${0##*/build/} $* with $PATH\" >>\"$SYSTEM/calls\"\n");
-        for (const char* tool :
-            { "cat", "dirname", "env", "grep", "ln", "mkdir", "mktemp", "nice", "readlink", "rm", "sed", "touch" })
+        for (const char* tool : { "cat", "dirname", "env", "grep", "ln", "mkdir", "mktemp", "nice", "readlink", "rm",
+                 "sed", "sort", "touch" })
             link(tool);
         link(QStandardPaths::findExecutable(u"perl"_s).isEmpty() ? "flock" : "perl");
         for (const QByteArray& trait : traits.split(' '))
@@ -65,7 +72,8 @@ public:
 
     void stub(const QByteArray& name, const QByteArray& body) const
     {
-        write("bin/" + name, "#!/bin/sh\necho \"" + name + " $*\" >>\"$SYSTEM/calls\"\n" + body + '\n');
+        const QByteArray version = name == "cmake" ? cmakeVersionReply("4.4.4") : QByteArray();
+        write("bin/" + name, "#!/bin/sh\n" + version + "echo \"" + name + " $*\" >>\"$SYSTEM/calls\"\n" + body + '\n');
     }
 
     /// Starts a script of the checkout. $LOCKSCOPE_TEST_BASH can name another bash, such as version 3.2.
@@ -96,12 +104,15 @@ private:
         QFile::link(QStandardPaths::findExecutable(QString::fromUtf8(tool)), path("bin/" + tool));
     }
 
-    /// `cmake`: its version; all other packages are new enough.
-    void addDebian(const QByteArray& cmake, bool isInstalled) const
+    void addCompiler(const QByteArray& name, const QByteArray& version) const
     {
-        link("dpkg");
-        const QByteArray version = "case $* in *cmake) version=" + cmake + " ;; *g++) version=4:12.2.0-3 ;; "
-            + "*) version=6.4.2+dfsg-10 ;; esac\n";
+        write("bin/c++", "#!/bin/sh\n[ \"$1\" = -dumpversion ] && echo " + version + " || echo '" + name + "'\n");
+    }
+
+    /// `qt`: the version of every package.
+    void addDebian(const QByteArray& qt, bool isInstalled) const
+    {
+        const QByteArray version = "version=" + qt + '\n';
         stub("apt-cache", version + R"(printf '%s:\n  Installed: (none)\n  Candidate: %s\n' $2 $version)");
         stub("apt-get", "");
         stub("dpkg-query",
@@ -113,7 +124,15 @@ private:
     void addTrait(const QByteArray& trait) const
     {
         if (trait.endsWith("debian"))
-            addDebian(trait.contains("old") ? "3.18.4-2" : "3.25.1-1", trait.contains("installed"));
+            addDebian(trait.contains("old") ? "6.2.4+dfsg-2" : "6.4.2+dfsg-10", trait.contains("installed"));
+        else if (trait == "gcc-14")
+            addCompiler("c++ (Debian 14.2.0-19) 14.2.0", "14");
+        else if (trait == "clang-14")
+            addCompiler("Debian clang version 14.0.6", "14.0.6");
+        else if (trait == "no-compiler")
+            QFile::remove(path("bin/c++"));
+        else if (trait == "cmake-3")
+            write("bin/cmake", "#!/bin/sh\n" + cmakeVersionReply("3.31.6"));
         else if (trait == "macos")
             stub("uname", "echo Darwin");
         else if (trait == "root")
@@ -125,7 +144,7 @@ private:
         else if (trait == "failing-apt")
             stub("apt-get", "exit 100");
         else if (trait == "no-lists")
-            stub("apt-cache", R"(case $(cat "$SYSTEM/calls") in *update*) printf 'x:\n\n  Candidate: 3.18\n' ;; esac)");
+            stub("apt-cache", R"(case $(cat "$SYSTEM/calls") in *update*) printf 'x:\n\n  Candidate: 6.2\n' ;; esac)");
         else if (trait == "failing-conda")
             stub("conda", "mkdir -p \"$4\"; exit 1");
         else
@@ -190,6 +209,8 @@ void ScriptsTest::choosesTheDependencies_data()
     row("debian micromamba", "micromamba");
     row("debian refusing-sudo mamba conda", "mamba");
     row("old-debian root conda", "conda");
+    row("debian gcc-14 root micromamba", "micromamba");
+    row("installed-debian clang-14 micromamba", "");
     row("installed-old-debian root micromamba mamba conda", "micromamba");
     row("debian no-lists root micromamba", "micromamba");
     row("installed-debian root micromamba", "micromamba", " --conda");
@@ -202,8 +223,6 @@ void ScriptsTest::choosesTheDependencies()
     QFETCH(const QByteArray, traits);
     QFETCH(const QByteArray, option);
     QFETCH(const QByteArray, installer);
-    if (traits.contains("debian"))
-        SKIP_WITHOUT(u"dpkg"_s);
     const bool usesConda = !installer.isEmpty() && installer != "apt-get";
     const QByteArray preset = usesConda ? "conda" : "release";
     for (const QByteArray& script : { "run.sh --screenshot a.png"_ba, "test.sh"_ba, "test.sh -R name"_ba }) {
@@ -234,10 +253,13 @@ void ScriptsTest::saysWhatIsMissing_data()
         QTest::newRow(QByteArray(traits + option).constData()) << traits << option << reason << advice;
     };
     row("macos", "", "does not use Debian packages");
-    row("debian", "", "root access is needed to install the missing packages: cmake ninja-build");
-    row("old-debian root", "", "has cmake 3.18.4-2, but Lockscope needs 3.25 or later");
+    row("debian", "", "root access is needed to install the missing packages: binutils");
+    row("old-debian root", "", "needs Qt 6.4 or later, but this system has 6.2.4");
+    row("debian root gcc-14", "", "needs GCC 16 or later, but this system has 14");
+    row("debian root no-compiler", "", "needs GCC 16 or later, but none was found");
+    row("installed-debian cmake-3", "", "needs CMake 4.4 or later, but this system has 3.31.6");
     row("installed-debian", " --conda", "--conda was specified");
-    row("debian root micromamba", " --no-install", "missing packages: cmake", "without --no-install");
+    row("debian root micromamba", " --no-install", "missing packages: binutils", "without --no-install");
     row("debian failing-apt root", "", "apt-get update failed");
 }
 
@@ -247,8 +269,6 @@ void ScriptsTest::saysWhatIsMissing()
     QFETCH(const QByteArray, option);
     QFETCH(const QByteArray, reason);
     QFETCH(const QByteArray, advice);
-    if (traits.contains("debian"))
-        SKIP_WITHOUT(u"dpkg"_s);
     const bool triesApt = traits.contains("failing-apt");
     for (const QByteArray& script : { "run.sh"_ba, "test.sh"_ba }) {
         const ScriptResult result = StubSystem(traits).run(script + option);
@@ -269,7 +289,6 @@ void ScriptsTest::theAdviceNamesAnInstallCommand()
 
 void ScriptsTest::robotoIsOptional()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     const auto installsRoboto = [](const StubSystem& system) {
         const ScriptResult result = system.run("run.sh --version");
         const auto isInstallation = [](const QByteArray& call) {
@@ -292,7 +311,6 @@ void ScriptsTest::robotoIsOptional()
 
 void ScriptsTest::packagesEnableNoService()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     const StubSystem system("debian root");
     QVERIFY(QFile::link(sourceDir("/scripts/noservices"), system.path("checkout/scripts/noservices")));
     for (const char* helper : { "deb-systemd-helper", "deb-systemd-invoke", "update-rc.d", "invoke-rc.d" })
@@ -332,15 +350,15 @@ void ScriptsTest::theEnvironmentIsCreatedOnce()
         = system.path("bin") + u':' + QFileInfo(system.path("checkout/build/conda-env")).canonicalFilePath();
     QVERIFY2(again.calls.endsWith(QByteArray(" with " + path.toUtf8() + "/bin\n")), again.calls.constData());
 
-    system.write("checkout/environment.yml", "dependencies:\n  - cmake >=3.25\n  - ninja\n");
+    system.write(
+        "checkout/environment.yml", "dependencies:\n  - sel(linux): gxx >=16\n  - sel(osx): cxx-compiler\n  - ninja\n");
     const ScriptResult changed = system.run("run.sh --version");
-    QVERIFY(changed.calls.contains(" --override-channels --channel conda-forge cmake >=3.25 ninja\n"));
+    QVERIFY(changed.calls.contains(" --override-channels --channel conda-forge gxx >=16 ninja\n"));
     QVERIFY(changed.calls.contains("cmake --preset conda"));
 }
 
 void ScriptsTest::anEnvironmentOnlySparesTheSudoPassword()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     for (const auto& [traits, preset] :
         { std::pair("debian root conda", "release"), { "debian sudo conda", "conda" } }) {
         const StubSystem system(traits);
@@ -352,7 +370,6 @@ void ScriptsTest::anEnvironmentOnlySparesTheSudoPassword()
 
 void ScriptsTest::anActiveEnvironmentIsLeftOutOfTheBuild()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     for (const char* line : { "test.sh -N", "test.sh -N --conda" }) {
         StubSystem system("installed-debian");
         system.write("active/bin/cmake", "#!/bin/sh\nexit 1\n");
@@ -448,15 +465,19 @@ void ScriptsTest::bothProgramsAreInstalledWithoutRoot()
 
 void ScriptsTest::onlyTheLibrarySuiteNeedsToolchains()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     const StubSystem system("root debian");
-    system.write("checkout/tests/libraries/run.sh", "#!/bin/sh\necho \"suite $*\" >>\"$SYSTEM/calls\"\nexit 7\n");
+    system.write("checkout/tests/libraries/run.sh", "#!/bin/sh\necho \"suite $*\" >>\"$SYSTEM/calls\"\nexit 2\n");
     const QByteArray plain = system.run("test.sh").calls;
-    QVERIFY2(plain.contains("ctest") && !plain.contains("maven") && !plain.contains("suite"), plain.constData());
+    QVERIFY2(plain.contains("ctest") && !plain.contains("suite"), plain.constData());
 
-    system.stub("go", "");
+    const ScriptResult lacking = system.run("test.sh --libraries huey");
+    QVERIFY2(
+        lacking.calls.endsWith("suite --check\n") && !lacking.calls.contains("--build"), lacking.calls.constData());
+    QCOMPARE(lacking.status, 2);
+
+    system.write("checkout/tests/libraries/run.sh",
+        "#!/bin/sh\necho \"suite $*\" >>\"$SYSTEM/calls\"\n[ $1 = --check ] || exit 7\n");
     const ScriptResult result = system.run("test.sh --libraries huey");
-    QVERIFY2(result.calls.contains(" maven") && !result.calls.contains("golang"), result.calls.constData());
     QVERIFY2(result.calls.endsWith("suite build/release/app/cli/lockscope-cli huey\n"), result.calls.constData());
     QCOMPARE(result.status, 7);
 }
@@ -478,7 +499,6 @@ void ScriptsTest::theManifestsSecretHasNoNewline()
 
 void ScriptsTest::namedTestsBuildOnlyThemselves()
 {
-    SKIP_WITHOUT(u"dpkg"_s);
     const StubSystem system("installed-debian");
     system.stub("ctest", R"(case $* in
         *other*) exit 8 ;;
@@ -539,11 +559,12 @@ void ScriptsTest::anOldToolGivesOneMessage_data()
     const auto row = [](const QByteArray& compiler, const QByteArray& qt, const QByteArray& message) {
         QTest::newRow(QByteArray(compiler + ", Qt " + qt).constData()) << compiler << qt << message;
     };
-    row("GNU 10.2.1", "6.2.4", "needs GCC 12 or later, but this system has 10.2.1.");
+    row("GNU 15.2.0", "6.2.4", "needs GCC 16 or later, but this system has 15.2.0.");
     row("Clang 11.0.1", "6.4.2", "needs Clang 14 or later, but this system has 11.0.1.");
-    row("GNU 12.2.0", "6.2.4", "needs Qt 6.4 or later, but this system has 6.2.4.");
-    row("GNU 12.2.0", "", "needs Qt 6.4 or later, but none was found.");
-    row("GNU 12.2.0", "6.4.2", "");
+    row("GNU 16.1.0", "6.2.4", "needs Qt 6.4 or later, but this system has 6.2.4.");
+    row("GNU 16.1.0", "", "needs Qt 6.4 or later, but none was found.");
+    row("GNU 16.1.0", "6.4.2", "");
+    row("Clang 14.0.6", "6.4.2", "");
 }
 
 void ScriptsTest::anOldToolGivesOneMessage()
@@ -554,7 +575,7 @@ void ScriptsTest::anOldToolGivesOneMessage()
     const StubSystem system("root");
     const QByteArrayList words = compiler.split(' ');
     system.write("check.cmake",
-        "cmake_minimum_required(VERSION 3.25)\nset(CMAKE_CXX_COMPILER_ID " + words[0]
+        "cmake_minimum_required(VERSION 4.4)\nset(CMAKE_CXX_COMPILER_ID " + words[0]
             + ")\nset(CMAKE_CXX_COMPILER_VERSION " + words[1]
             + ")\nset(CMAKE_PREFIX_PATH ${CMAKE_CURRENT_LIST_DIR}/qt)\n"
             + "set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)\nset(CMAKE_FIND_USE_CMAKE_ENVIRONMENT_PATH OFF)\n"

@@ -2,12 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # run.sh CLI [--newest] [PATTERN…]: installs the pinned or the newest lock libraries, and tests this lockscope-cli against them.
 # See README.md.
-# run.sh --install only installs them.
+# run.sh --install only installs them, and run.sh --check only checks that the languages are on the PATH.
 set -euo pipefail
 here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/packages.sh
 source "$here/../../scripts/packages.sh"
-[[ -x ${1:-} || ${1:-} == --install ]] || { complain "the first argument must be the path of lockscope-cli" && exit 2; }
+[[ -x ${1:-} || ${1:-} == --install || ${1:-} == --check ]] || { complain "the first argument must be the path of lockscope-cli" && exit 2; }
+
+# Each package manager checks the version of its language against the manifest.
+python=python$(cat "$here/../../.python-version")
+for program in javac mvn go node npm "$python"; do
+    has_program "$program" || { complain "$program is not on the PATH; tests/libraries/README.md lists the required versions" && exit 2; }
+done
+[[ $1 != --check ]] || exit 0
 
 newest=no
 arguments=()
@@ -31,39 +38,27 @@ install_java() {
     if [[ $newest == yes ]]; then
         maven --update-snapshots -DgenerateBackupPoms=false -DallowMajorUpdates=$may_change_major \
             '-Dmaven.version.ignore=(?i).*[-.](alpha|beta|rc|cr|m)[-.]?[0-9]*' \
-            org.codehaus.mojo:versions-maven-plugin:2.17.1:use-latest-releases || return
+            org.codehaus.mojo:versions-maven-plugin:2.26.1:use-latest-releases || return
     fi
 
-    maven -DoutputDirectory="$PWD/jars" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies &&
-        javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp 'jars/*' -d classes ./*.java &&
+    maven -DoutputDirectory="$PWD/jars" validate org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies &&
+        javac -J-XX:TieredStopAtLevel=1 --release 25 -nowarn -proc:none -cp 'jars/*' -d classes ./*.java &&
         sed -nE '/<dependencies>/,$s/.*<(artifactId|version)>(.*)<.*/\2/p' ./*.pom.xml | paste -d ' ' - - >versions
 }
 
-# Debian's Go is too old for the libraries, and that of Debian 12 cannot switch toolchains by itself. Go publishes its
-# toolchains as modules, which any version can download.
 install_go() {
-    local go=go needed root
-    needed=$(sed -n 's/^go //p' go.mod)
-    if [[ $(printf '%s\n' "go$needed" "$(cd / && go env GOVERSION)" | sort -V | head -n 1) != "go$needed" ]]; then
-        root=golang.org/toolchain@v0.0.1-go$needed.$(cd / && go env GOOS)-$(cd / && go env GOARCH)
-        (cd / && go mod download "$root") && cp -R "$(cd / && go env GOMODCACHE)/$root" toolchain &&
-            chmod -R u+w toolchain && chmod -R u+x toolchain/bin toolchain/pkg/tool || return
-        go=$PWD/toolchain/bin/go
-        unset GOROOT
-    fi
-
     local modules
     read -r -d '' -a modules < <(awk '/^\t/ && !/indirect/ { print $1 }' go.mod) || true
     if [[ $newest == yes ]]; then
         # `go get` would also download modules that only the libraries' own tests need.
-        "$go" list -m -f '-require={{.Path}}@{{.Version}}' "${modules[@]/%/@latest}" >latest && xargs "$go" mod edit <latest || return
+        go list -m -f '-require={{.Path}}@{{.Version}}' "${modules[@]/%/@latest}" >latest && xargs go mod edit <latest || return
     fi
-    CGO_ENABLED=0 "$go" build -mod=mod -buildvcs=false -gcflags='all=-N -l' -o worker worker.go &&
-        "$go" list -m "${modules[@]}" >versions
+    CGO_ENABLED=0 go build -mod=mod -buildvcs=false -gcflags='all=-N -l' -o worker worker.go &&
+        go list -m "${modules[@]}" >versions
 }
 
 install_node() {
-    local options=(--ignore-scripts --no-audit --no-fund) packages
+    local options=(--engine-strict --ignore-scripts --no-audit --no-fund) packages
     read -r -a packages < <(node -p 'Object.keys(require("./package.json").dependencies).join(" ")')
     if [[ $newest == yes ]]; then
         npm install "${options[@]}" --save-exact "${packages[@]/%/@latest}" || return
@@ -77,7 +72,7 @@ install_node() {
 install_python() {
     local pins=(./*.txt)
     if [[ $newest == yes ]]; then sed -E '/# kept/!s/==[^; ]+//' "${pins[0]}"; else cat "${pins[0]}"; fi >wanted
-    python3 -m venv venv && venv/bin/pip install --disable-pip-version-check --no-compile --requirement wanted &&
+    "$python" -m venv venv && venv/bin/pip install --disable-pip-version-check --no-compile --requirement wanted &&
         venv/bin/pip freeze --requirement wanted | sed -n '/^## /,$d; s/==/ /p' >versions
 }
 
@@ -86,7 +81,7 @@ provide() (
     folder=$installed/$1 function=$2
     shift 2
     cd "$here"
-    wanted=$({ echo "$folder" && cat run.sh "$@"; } | cksum)
+    wanted=$({ echo "$folder $python" && cat run.sh "$@"; } | cksum)
     [[ $(cat "$folder/.installed" 2>/dev/null) != "$wanted" || $newest == yes ]] || exit 0
     say "installing ${folder##*/}"
     # A registry may fail a request now and then.

@@ -25,9 +25,6 @@ public:
 
 /// A coroutine that starts when it is awaited, so that a schedule reads as a sequence of steps without blocking its
 /// thread. Destroying a suspended task destroys the tasks that it awaits. One thread.
-///
-/// GCC 12 miscompiles `co_await` inside conditions, and aggregates that are built in its operand. Therefore each
-/// `co_await` is a statement of its own, or initializes a variable.
 template <typename T = void> class [[nodiscard]] Task {
 public:
     struct promise_type;

@@ -38,7 +38,7 @@ public:
     Task<QByteArrayList> skipTime();
 
 private:
-    /// The text of the reply, or of its elements. GCC 12 cannot compile an initializer list inside a coroutine.
+    /// The text of the reply, or of its elements.
     template <typename... Words> Task<QByteArrayList> ask(const Words&... words)
     {
         return send({ QByteArray(words)... });
