@@ -246,7 +246,6 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
     return saveObject(files.state, [&](JsonWriter& json) {
         writeMoment(json, "saved_at", state.savedMs);
         json.field("heartbeat_ms", state.heartbeatMs);
-        json.field("partial", !state.remarks.coverage.isComplete());
         json.array("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
         json.array("remarks", state.remarks.lines);
         json.field("process", QCoreApplication::applicationPid());

@@ -72,8 +72,6 @@ QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry&
             place.synonym = QCoreApplication::translate("lockscope::Guide", "Undo force-release");
         if (place.title == actionTitle(registry.action(ActionId::Presentation)))
             place.synonym = QCoreApplication::translate("lockscope::Guide", "Hide tokens and hosts");
-        if (place.title == actionTitle(registry.action(ActionId::Trace)))
-            place.synonym = QCoreApplication::translate("lockscope::Guide", "Trace this lock");
     }
     return places;
 }

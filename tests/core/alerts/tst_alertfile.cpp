@@ -2,9 +2,11 @@
 #include "alerts/alertrules.h"
 #include "alerts/alertstate.h"
 #include "support/savetrials.h"
+#include "support/testfiles.h"
 
 #include <QRandomGenerator>
 #include <QRegularExpression>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace lockscope;
@@ -30,6 +32,7 @@ private Q_SLOTS:
     void templateWorksWithoutItsHashes();
     void anyBytesAreReadOrFaulty();
     void stateAndSilencesAreSavedSafely();
+    void blindSpotsAloneStoreTheCoverage();
 };
 
 namespace {
@@ -305,6 +308,24 @@ void TestAlertFile::stateAndSilencesAreSavedSafely()
         silence.untilMs = std::numeric_limits<qint64>::max() / 2;
         return addSilence({ {}, path }, silence);
     });
+}
+
+void TestAlertFile::blindSpotsAloneStoreTheCoverage()
+{
+    const QTemporaryDir folder;
+    const AlertFiles files { folder.filePath(QStringLiteral("state.json")),
+        folder.filePath(QStringLiteral("silences.json")) };
+    for (const Coverage& coverage : { Coverage(), Coverage::complete() }) {
+        AlertState state;
+        state.savedMs = 1'800'000'000'000;
+        state.remarks.coverage = coverage;
+        QVERIFY(saveAlertState(files, state, "{}").has_value());
+        QVERIFY(!fileContents(files.state).contains("partial"));
+
+        const Result<AlertState> stored = readAlertState(files);
+        QVERIFY(stored.has_value());
+        QCOMPARE(stored->remarks.coverage.isComplete(), coverage.isComplete());
+    }
 }
 
 QTEST_GUILESS_MAIN(TestAlertFile)
