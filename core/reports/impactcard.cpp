@@ -92,20 +92,6 @@ LockRecord withPresumedAgeOfRead(LockRecord hold, const LockInspection& seen)
     return hold;
 }
 
-QString aliveAnswer(const LockCard& card, const QString& connections)
-{
-    const QString status = card.fact(CardFact::Holder).remark();
-    const bool isUnknown = status.isEmpty() && card.warnings.isEmpty();
-
-    QStringList sentences { isUnknown ? ImpactCardWords::tr("Unknown.") : QString() };
-    if (!status.isEmpty())
-        sentences += ImpactCardWords::tr("%1.", "a phrase as a sentence").arg(capitalized(status));
-    sentences += card.warnings;
-    sentences += connections;
-    sentences.removeAll(QString());
-    return sentences.join(u' ');
-}
-
 /// What only the front end knows, or asks for. `seen` may be null.
 void addContextOfRead(ImpactCard& result, const LockInspection* seen, const CardContext& context)
 {
@@ -145,7 +131,7 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     if (sheet.hold)
         card.warnings += blockedHolderEvidence(*sheet.hold, verdict);
 
-    QString connections;
+    QString& connections = result.connections;
     if (impact && impact->seen.exists) {
         if (!sheet.hold && !impact->seen.held) {
             card.verdict = CardWords::tr("Free");
@@ -171,15 +157,6 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     if (sheet.hold && !connections.isEmpty())
         card.evidence += sentenceEvidence(connections, false);
 
-    const bool hasProblem = verdict.problem || card.tone != CardTone::Muted;
-    const bool isLabelled = sheet.hold && !sheet.hold->extras->tracedHost.isEmpty();
-    const bool namesClient = (wasTraced || isLabelled) && holderCountOf(*sheet.hold) <= 1;
-    const QString waiters = cardWaitersText(card);
-    result.problem = { ImpactCardWords::tr("Problem"), hasProblem ? cardProblemText(card) : QString() };
-    result.client = { ImpactCardWords::tr("Client"), namesClient ? card.fact(CardFact::Holder).text : QString() };
-    result.alive = { ImpactCardWords::tr("Alive?"), aliveAnswer(card, connections),
-        result.isHolderAlive || !card.warnings.isEmpty() };
-    result.waiting = { ImpactCardWords::tr("Waiting"), waiters.isEmpty() ? waitersValue({}).line() : waiters };
     addContextOfRead(result, impact ? &impact->seen : nullptr, context);
     return result;
 }
@@ -190,6 +167,21 @@ QString markVerdictText(KeyMark mark)
 {
     return mark == KeyMark::Lock ? CardWords::tr("lock: marked manually")
                                  : CardWords::tr("not a lock: marked manually");
+}
+
+ImpactLine livenessLine(const ImpactCard& described)
+{
+    const LockCard& card = described.card;
+    const QString status = card.fact(CardFact::Holder).remark();
+    const bool isUnknown = status.isEmpty() && card.warnings.isEmpty();
+
+    QStringList sentences { isUnknown ? ImpactCardWords::tr("Unknown.") : QString() };
+    if (!status.isEmpty())
+        sentences += ImpactCardWords::tr("%1.", "a phrase as a sentence").arg(capitalized(status));
+    sentences += card.warnings;
+    sentences += described.connections;
+    sentences.removeAll(QString());
+    return { ImpactCardWords::tr("Alive?"), sentences.join(u' '), described.hasWarning() };
 }
 
 LockCard formerHoldCard(const LockCard& held, bool isKnownToHaveEnded)

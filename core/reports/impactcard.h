@@ -15,12 +15,10 @@ struct ImpactCard {
     FactSheet sheet {}; ///< that has supplied the card's facts
     bool isHolderAlive = false;
     bool isContended = false; ///< clients wait or are refused
+    QString connections {}; ///< what the list of clients says about the holder, unless that is a warning
 
-    // The card's values as answers to the labels of piped output, which are a stable interface.
-    ImpactLine problem {}; ///< without text if the lock has no problem
-    ImpactLine client {}; ///< without text unless a trace has identified the holder
-    ImpactLine alive {}; ///< includes the card's warnings
-    ImpactLine waiting {};
+    /// Whether the holder may still be working.
+    [[nodiscard]] bool hasWarning() const { return isHolderAlive || !card.warnings.isEmpty(); }
 };
 
 /// The card as of the read. Replaces `context.now` and `context.supplied`.
@@ -30,6 +28,8 @@ struct ImpactCard {
 [[nodiscard]] ImpactCard watchedHoldCard(
     const LockRecord& hold, const ReleaseImpact* impact, FactSources sources, const CardContext& context);
 
+/// Whether the holder is alive, in sentences that include the card's warnings, for a text that has no card.
+[[nodiscard]] ImpactLine livenessLine(const ImpactCard& described);
 /// What remains true of the card `held` once nobody follows its hold.
 [[nodiscard]] LockCard formerHoldCard(const LockCard& held, bool isKnownToHaveEnded);
 /// `lock: marked manually`, translated.

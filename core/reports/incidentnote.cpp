@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/incidentnote.h"
 
+#include "assessment/assessment.h"
+#include "assessment/card/cardsentences.h"
+#include "assessment/card/holdvalues.h"
 #include "assessment/holdage.h"
 #include "audit/auditplace.h"
 #include "base/durationtext.h"
@@ -8,6 +11,7 @@
 #include "base/text/shortkey.h"
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
+#include "families/model/lockholders.h"
 #include "families/publictoken.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/restore/publicentry.h"
@@ -141,6 +145,26 @@ QString noteLine(const QString& subject, const QString& text)
     return QStringLiteral("- **%1** %2\n").arg(subject, text);
 }
 
+/// The card's verdict, holder and waiters.
+QList<ImpactLine> notedCardLines(const ImpactCard& described)
+{
+    const LockCard& card = described.card;
+    const SharedLock& hold = described.sheet.hold;
+    const bool hasProblem = card.tone != CardTone::Muted || (hold && assess(*hold, described.sheet.takenAt).problem);
+    const bool isIdentified = hold && holderCountOf(*hold) <= 1 && !card.fact(CardFact::Holder).text.isEmpty()
+        && (!evidenceIn(*hold).holders.isEmpty() || !hold->extras->tracedHost.isEmpty());
+    const QString waiters = cardWaitersText(card);
+
+    QList<ImpactLine> lines;
+    if (hasProblem)
+        lines.append({ NoteText::tr("Problem"), cardProblemText(card) });
+    if (isIdentified)
+        lines.append({ NoteText::tr("Client"), NoteText::tr("A trace has identified the holder.") });
+    lines.append(livenessLine(described));
+    lines.append({ NoteText::tr("Waiting"), waiters.isEmpty() ? waitersValue({}).line() : waiters });
+    return lines;
+}
+
 /// The lock's card, under the labels that notes have always had, and what a release would do.
 QString cardNoteLines(const IncidentFacts& facts)
 {
@@ -159,9 +183,7 @@ QString cardNoteLines(const IncidentFacts& facts)
                            : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
     }
 
-    QList<ImpactLine> lines { described.problem, described.client, described.alive, described.waiting };
-    if (!described.client.text.isEmpty())
-        lines[1].text = NoteText::tr("A trace has identified the holder.");
+    QList<ImpactLine> lines = notedCardLines(described);
     for (const CardEvidence& evidence : described.card.evidence) {
         if (evidence.isDecisive)
             lines.append({ evidence.label, evidence.text });

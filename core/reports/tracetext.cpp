@@ -62,7 +62,7 @@ QString traceLoadText(const TraceNodeLoad& load)
     return QStringLiteral("%1: %2").arg(load.node, tracedList(facts));
 }
 
-QString tracedLockText(const TracedLock& lock)
+QString tracedLockText(const TracedLock& lock, bool isKeyWhole)
 {
     QStringList facts;
     if (lock.database != 0)
@@ -93,7 +93,7 @@ QString tracedLockText(const TracedLock& lock)
         facts += TraceText::tr("total waiters: %1").arg(tracedCountText(lock.waiterTotal(), lock.isWaiterCountExact));
     if (lock.queued > 0)
         facts += TraceText::tr("clients subscribed or queued: %1").arg(lock.queued);
-    return QStringLiteral("%1  %2").arg(displayText(lock.key, widestTracedKey), tracedList(facts));
+    return QStringLiteral("%1  %2").arg(displayText(lock.key, isKeyWhole ? 0 : widestTracedKey), tracedList(facts));
 }
 
 QString tracedHolderText(const TracedHolder& holder, qint64 nowMs)
@@ -202,7 +202,7 @@ TraceReport withTreeLocks(TraceReport report, const TreeFilter& filter)
     return report;
 }
 
-QString tracedTreeText(const TraceReport& report, int mostLocks)
+QString tracedTreeText(const TraceReport& report, int mostLocks, bool areKeysWhole)
 {
     constexpr qsizetype mostWaiters = 20;
     QString text;
@@ -236,7 +236,7 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
                     + u'\n';
             continue;
         }
-        const QStringList lines = traceRowText(report, row);
+        const QStringList lines = traceRowText(report, row, areKeysWhole);
         for (qsizetype i = 0; i < lines.size(); ++i)
             text += indent + QString(i > 0 ? 2 : 0, u' ') + lines[i] + u'\n';
     }
@@ -318,10 +318,10 @@ QString traceCoverageText(const TraceReport& report)
     return remarks.summary().isEmpty() ? QString() : TraceText::tr("Note: %1.").arg(remarks.summary());
 }
 
-QString traceFindingHeading(const TraceFinding& finding, TextReader reader)
+QString traceFindingHeading(const TraceFinding& finding)
 {
     QString title = traceKindTitle(finding.kind);
-    if (reader == TextReader::Person && finding.kind == TraceFinding::Kind::Blocking) {
+    if (finding.kind == TraceFinding::Kind::Blocking) {
         if (finding.severity == TraceSeverity::Info)
             title = urgencyText(Urgency::WorthChecking);
         else if (finding.mayBeNormalHold)
@@ -330,11 +330,9 @@ QString traceFindingHeading(const TraceFinding& finding, TextReader reader)
     return traceHeadingOf(title, finding.severity, finding.certainty);
 }
 
-QString traceProblemHeading(const Problem& problem, TextReader reader)
+QString traceProblemHeading(const Problem& problem)
 {
-    const QString title = reader == TextReader::Person ? problemTitle(problem.kind, urgencyOf(problem))
-                                                       : problemKindTitle(problem.kind);
-    return traceHeadingOf(title, problem.severity, problem.certainty);
+    return traceHeadingOf(problemTitle(problem.kind, urgencyOf(problem)), problem.severity, problem.certainty);
 }
 
 QList<std::pair<QString, QString>> traceProblemFields(const Problem& problem, const ProblemReport& further)
@@ -395,14 +393,14 @@ QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& findin
     return fields;
 }
 
-QStringList traceRowText(const TraceReport& report, const BlockingRow& row)
+QStringList traceRowText(const TraceReport& report, const BlockingRow& row, bool isKeyWhole)
 {
     const TracedLock& lock = report.locks[row.lock];
     if (row.waiter >= 0)
         return { tracedWaiterText(lock, lock.waiters[row.waiter]) };
     if (row.closesCycle)
         return { TraceText::tr("%1  closes the cycle").arg(tracedKeyText(lock.database, lock.key)) };
-    QStringList lines { tracedLockText(lock) };
+    QStringList lines { tracedLockText(lock, isKeyWhole) };
     for (const TracedHolder& holder : lock.holders)
         lines += tracedHolderText(holder, report.startedMs + report.durationMs);
     if (lock.holders.isEmpty() && lock.state == TracedLock::State::Held && !lock.holdsData)
@@ -432,23 +430,21 @@ QStringList liveTraceLines(const TraceReport& report)
 QString traceToText(const TraceReport& report, int width, int mostLocks)
 {
     // The terminal UI asks again for each report of a running trace.
-    return traceToText(report, report.isFinal ? problemsBeyondFindings(report) : ProblemReport(), TextReader::Person,
-        width, mostLocks);
+    return traceToText(report, report.isFinal ? problemsBeyondFindings(report) : ProblemReport(), width, mostLocks);
 }
 
-QString traceToText(const TraceReport& report, const ProblemReport& further, TextReader reader, int width,
-    int mostLocks, const TreeFilter& filter)
+QString traceToText(
+    const TraceReport& report, const ProblemReport& further, int width, int mostLocks, const TreeFilter& filter)
 {
     constexpr int mostContended = 3;
     constexpr size_t mostFurtherProblems = 10;
-    // Scripts find the number of problems in the first line.
-    QString text = WordWrap(reader == TextReader::Script ? 0 : width).line({}, traceHeadlineText(report, further));
+    QString text = WordWrap(width).line({}, traceHeadlineText(report, further));
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         text += WordWrap(width).line({}, coverage);
 
     for (size_t i = 0; i < std::min(further.problems.size(), mostFurtherProblems); ++i) {
         const Problem& problem = further.problems[i];
-        text += traceSectionText(traceProblemHeading(problem, reader), traceProblemFields(problem, further), width);
+        text += traceSectionText(traceProblemHeading(problem), traceProblemFields(problem, further), width);
     }
     if (further.problems.size() > mostFurtherProblems) {
         const int rest = pluralCount(qint64(further.problems.size() - mostFurtherProblems));
@@ -462,7 +458,7 @@ QString traceToText(const TraceReport& report, const ProblemReport& further, Tex
         const bool isContention = finding.kind == TraceFinding::Kind::Contention && finding.cycle.isEmpty();
         if (isSupersededFinding(finding, further) || (isContention && (hasWarnings || ++contended > mostContended)))
             continue;
-        text += traceSectionText(traceFindingHeading(finding, reader), traceFindingFields(finding), width);
+        text += traceSectionText(traceFindingHeading(finding), traceFindingFields(finding), width);
     }
 
     const QList<ContentionTable> tables = contentionTables(explainedContention(report, further), false);
@@ -470,7 +466,7 @@ QString traceToText(const TraceReport& report, const ProblemReport& further, Tex
 
     const TraceReport listed = withTreeLocks(report, filter);
     if (!listed.locks.isEmpty())
-        text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(listed, mostLocks);
+        text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(listed, mostLocks, width == 0);
     if (const qsizetype omitted = report.locks.size() - listed.locks.size(); omitted > 0)
         text += u'\n' + TraceText::tr("Locks that block nobody: %1. Use --verbose to show them.").arg(omitted) + u'\n';
 

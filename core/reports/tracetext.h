@@ -3,7 +3,6 @@
 
 #include "locks/evidence/tracereport.h"
 #include "locks/evidence/tracerequest.h"
-#include "reports/textreader.h"
 
 namespace lockscope {
 
@@ -24,8 +23,8 @@ struct ProblemReport;
 [[nodiscard]] QString traceHeadlineText(const TraceReport& report, const ProblemReport& further);
 /// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.
 [[nodiscard]] QString traceCoverageText(const TraceReport& report);
-/// `Deadlock (critical, probable)`. As in a diagnosis, a person reads the verdict of the card, and a script the kind.
-[[nodiscard]] QString traceFindingHeading(const TraceFinding& finding, TextReader reader = TextReader::Person);
+/// `Deadlock (critical, probable)`. A blocking hold has the verdict of its card.
+[[nodiscard]] QString traceFindingHeading(const TraceFinding& finding);
 /// The keys of a finding, with their database and, if they are a sample, their number.
 [[nodiscard]] QString traceFindingKeysText(const TraceFinding& finding);
 /// The clients or victims of a finding. `hasMore`: they are a sample.
@@ -33,11 +32,11 @@ struct ProblemReport;
 /// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.
 [[nodiscard]] QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding);
 /// A problem of `further` in the form of a finding: its heading, and its fields.
-[[nodiscard]] QString traceProblemHeading(const Problem& problem, TextReader reader = TextReader::Person);
+[[nodiscard]] QString traceProblemHeading(const Problem& problem);
 [[nodiscard]] QList<std::pair<QString, QString>> traceProblemFields(
     const Problem& problem, const ProblemReport& further);
 /// One row of the blocking tree. A lock row has a line for the lock and one for each holder.
-[[nodiscard]] QStringList traceRowText(const TraceReport& report, const BlockingRow& row);
+[[nodiscard]] QStringList traceRowText(const TraceReport& report, const BlockingRow& row, bool isKeyWhole = false);
 /// What a terminal shows of a running trace: one line for the warnings of each lock group, and the number of locks.
 [[nodiscard]] QStringList liveTraceLines(const TraceReport& report);
 /// Which locks the blocking tree lists.
@@ -45,10 +44,10 @@ struct TreeFilter {
     bool isOnlyBlocking = false; ///< it omits the locks that block nobody
     std::optional<QByteArray> namedKey {}; ///< is listed in any case
 };
-/// The whole report, wrapped at `width` columns. `further` is the result of problemsBeyondFindings(). Lists at most
-/// `mostLocks` locks; the free locks of one group count as one.
-[[nodiscard]] QString traceToText(const TraceReport& report, const ProblemReport& further, TextReader reader,
-    int width = 100, int mostLocks = 30, const TreeFilter& filter = {});
+/// The whole report, wrapped at `width` columns; 0 leaves the lines and the keys of the tree whole. `further` is the
+/// result of problemsBeyondFindings(). Lists at most `mostLocks` locks; the free locks of one group count as one.
+[[nodiscard]] QString traceToText(
+    const TraceReport& report, const ProblemReport& further, int width, int mostLocks, const TreeFilter& filter = {});
 /// The same for a trace without a scan.
 [[nodiscard]] QString traceToText(const TraceReport& report, int width = 100, int mostLocks = 30);
 

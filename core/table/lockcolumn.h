@@ -32,7 +32,7 @@ inline constexpr int lockColumnCount = int(LockColumn::Count);
 
 /// How a front end writes cell values.
 struct LockCellStyle {
-    int longestKey = 0; ///< characters
+    int longestKey = 0; ///< characters; 0: no limit
     int longestHolder = 0; ///< characters, also of tokens
     QString (*duration)(Milliseconds) = nullptr;
     QString unknown {}; ///< replaces a value that is not known

@@ -42,9 +42,9 @@ const QHash<QString, QList<QByteArray>>& expectedTexts()
 {
     static const QHash<QString, QList<QByteArray>> texts {
         { QStringLiteral("Find the holder of a lock"),
-            { "token        web-3:2231:", "alive?", "MONITOR", "lock:orders:42" } },
+            { "Token        web-3:2231:", "Decoded      host web-3", "MONITOR", "lock:orders:42" } },
         { QStringLiteral("Find stuck locks"),
-            { "no_ttl: ", "lock:orders:42", "lock:forever", "KEY\tOWNER\tHELD\nlock:forever\t" } },
+            { "TTL: none", "lock:orders:42", "lock:forever", "KEY\tOWNER\tHELD\nlock:forever\t" } },
         { QStringLiteral("Run one backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
         { QStringLiteral("Report long-held locks from cron"), {} },
         { QStringLiteral("Check renewals"), { "lock:orders:42\t0", "STATE", "\tfound" } },

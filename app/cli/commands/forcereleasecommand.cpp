@@ -732,7 +732,7 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
         session.write(planJson(review, selection.holds));
     } else {
         session.writeReport(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole,
-            TerminalStyle::of(session.streams().out)));
+            TerminalStyle::of(session.streams().out), session.showsTableHeader()));
         for (const QString& line : cautionLines(review) + warningLines(review, PlanDetail::Whole))
             session.writeLine(line);
         if (!counters.text.isEmpty())

@@ -201,9 +201,9 @@ void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) con
         style.width = 0;
     const LockListing listing(snapshot, style, [&session](const QByteArray& piece) { session.write(piece); });
     if (!m_choice.columns.empty() && !isOnTerminal)
-        listing.writeTabbed(m_choice.columns, !invocation().quiet);
+        listing.writeTabbed(m_choice.columns, session.showsTableHeader());
     else if (m_stuck && m_choice.columns.empty())
-        listing.writeSuspects(isOnTerminal);
+        listing.writeSuspects(session.showsTableHeader());
     else
         listing.writeTable(m_choice.columns);
 }
@@ -338,7 +338,8 @@ Result<int> ListCommand::run(Session& session)
     const auto hasLongKey = [&snapshot](const LockRecord& lock) {
         return columnText(lock, LockColumn::Key, snapshot->status, snapshot->takenAt).contains(u'\u2026');
     };
-    if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
+    const bool areKeysWhole = m_stuck && (invocation().isWide || !session.streams().outIsTerminal);
+    if (m_choice.columns.empty() && !areKeysWhole && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
             Cli::tr("keys that contain '…' are truncated. To see a full key, run 'show KEY' with the truncated name"));
     tell(session, *snapshot, locks);

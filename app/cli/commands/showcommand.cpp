@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/earliertraces.h"
-#include "assessment/card/cardevidence.h"
 #include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
-#include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/cardblock.h"
+#include "cli/output/locktext.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -49,12 +48,6 @@ QString holderText(const LockHolder& holder, const std::optional<HoldAge>& age)
     return text;
 }
 
-QString auxiliaryText(const AuxiliaryFound& found)
-{
-    const QString ttl = found.ttlMs >= 0 ? QStringLiteral(", ") + durationText(Milliseconds(found.ttlMs)) : QString();
-    return QStringLiteral("%1  (%2, %3%4)").arg(displayText(found.key), found.role, QString::fromUtf8(found.type), ttl);
-}
-
 /// As a list has it: `held`, `quorum 2/3`, `minority 1/3 split`.
 QString looksStateText(const LockInspection& seen)
 {
@@ -66,14 +59,6 @@ QString looksStateText(const LockInspection& seen)
         text += QLatin1Char(' ') + Cli::tr("split");
     return text;
 }
-
-/// One line of the output. Its name is a stable interface.
-struct ShownField {
-    const char* name = nullptr;
-    QString value {}; ///< empty: the line is omitted
-    bool isOnCard = false; ///< the card states it too, or it says nothing, so a terminal omits it
-};
-using ShownFields = QList<ShownField>;
 
 /// The key's card, with the past that one read cannot see.
 struct ShownKey {
@@ -98,16 +83,6 @@ CardContext showContextOf(const ReleaseImpact& impact, const Invocation& invocat
     return context;
 }
 
-QString recognitionText(const LockInspection& seen, std::optional<KeyMark> mark)
-{
-    if (mark)
-        return markVerdictText(*mark);
-    if (verdictAt(seen.confidence) == Verdict::Lock)
-        return {};
-    return seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
-                                         : Cli::tr("possible lock: listed only with --possible");
-}
-
 ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
 {
     const Invocation& invocation = session.invocation();
@@ -125,194 +100,117 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
     return shown;
 }
 
-ShownFields placeFields(const LockInspection& seen)
+/// What the key is, as far as the card does not say so.
+QList<CardLine> recognitionLines(const LockInspection& seen, const ShownKey& shown)
 {
-    return { { QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key), true },
-        { QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
-            seen.node + QStringLiteral(" db ") + QString::number(seen.database) } };
-}
-
-/// What the key is.
-ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
-{
-    const bool isCardOfHold = bool(shown.described.sheet.hold);
-    const bool isLockByTrace = isCardOfHold && !shown.mark && verdictAt(seen.confidence) != Verdict::Lock
-        && verdictAt(shown.described.sheet.hold->confidence) == Verdict::Lock;
-    const bool hasPlainState = seen.noLock.isEmpty() && seen.nodes.isEmpty();
-    ShownFields fields { { QT_TRANSLATE_NOOP("lockscope::Cli", "state"),
-        seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock, hasPlainState } };
+    QList<CardLine> lines;
+    if (!seen.noLock.isEmpty() || !seen.nodes.isEmpty())
+        lines.append({ Cli::tr("State"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock });
     for (const NodeLook& node : seen.nodes)
-        fields.append({ QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node) });
+        lines.append({ Cli::tr("Vote"), nodeLookText(node) });
 
-    const QString confidence = QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule;
-    return fields
-        + ShownFields { { QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type), true },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(shown.described.sheet, FactPart::Stored),
-                  true },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family),
-                  isCardOfHold || seen.family == FamilyId::None },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
-                  seen.family == FamilyId::None ? QString() : confidence },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-                  isLockByTrace ? Cli::tr("lock: a trace found that it blocks clients")
-                                : recognitionText(seen, shown.mark),
-                  !shown.mark || shown.described.card.tone == CardTone::Muted },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), isLockByTrace ? QString() : seen.doubt },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "mode"),
-                  seen.mode == LockMode::Exclusive ? QString() : QString(lockModeName(seen.mode)) } };
-}
-
-bool listsHolders(const LockInspection& seen)
-{
-    return seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1);
-}
-
-ShownFields tokenFields(const LockInspection& seen)
-{
-    ShownFields fields;
-    const auto add = [&fields](const char* name, const QString& value, bool isOnCard = false) {
-        fields.append({ name, value, isOnCard });
-    };
-    if (listsHolders(seen)) {
-        const LockRecord record = recordOf(seen);
-        for (const LockHolder& holder : seen.holders) {
-            // The age of a single holder has a line of its own.
-            const std::optional<HoldAge> age
-                = seen.holders.size() > 1 ? holdAgeOf(record, holder, seen.at) : std::nullopt;
-            add(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder, age), seen.holders.size() == 1);
-            add(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
-        }
-        if (seen.holderCount > seen.holders.size())
-            add(QT_TRANSLATE_NOOP("lockscope::Cli", "holders"), QString::number(seen.holderCount), true);
-    } else if (seen.hasToken) {
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token), true);
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(seen.token));
-    } else if (!seen.held) {
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"), true);
-    } else if (seen.type == "string") {
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
-            Cli::tr("no token (%1 bytes)", nullptr, pluralCount(seen.valueBytes)).arg(seen.valueBytes), true);
-    } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
-            Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements), true);
+    const SharedLock& hold = shown.described.sheet.hold;
+    if (seen.family != FamilyId::None) {
+        if (!hold)
+            lines.append({ Cli::tr("Library"), QString(FamilyRegistry::instance().name(seen.family)) });
+        lines.append({ Cli::tr("Confidence"),
+            QStringLiteral("%1: %2").arg(QString::number(double(seen.confidence), 'f', 2), seen.rule) });
     }
 
-    if (seen.freePermits)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
+    // A muted card has the mark as its verdict.
+    if (shown.mark && shown.described.card.tone != CardTone::Muted)
+        lines.append({ Cli::tr("Verdict"), markVerdictText(*shown.mark) });
+    const bool isLockByTrace = hold && !shown.mark && verdictAt(seen.confidence) != Verdict::Lock
+        && verdictAt(hold->confidence) == Verdict::Lock;
+    if (!isLockByTrace)
+        lines.append({ Cli::tr("Doubt"), seen.doubt });
+    if (seen.mode != LockMode::Exclusive)
+        lines.append({ Cli::tr("Mode"), QString(lockModeName(seen.mode)) });
+    return lines;
+}
 
+/// `host web-3, pid 2231`
+QString decodedTokenText(const LockInspection& seen)
+{
     // LockInspection::owner omits what a report must not store, but this output has the token itself.
     const QList<OwnerHint> decoded
         = seen.hasToken ? FamilyRegistry::instance().ownerHints(seen.family, seen.token) : QList<OwnerHint>();
-    for (const QList<OwnerHint> hints = withJobName(decoded, jobNameOf(seen.owner)); const OwnerHint& hint : hints) {
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
-            QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()), true);
-    }
-    return fields;
+    return ownerHintsText(withJobName(decoded, jobNameOf(seen.owner)));
 }
 
-/// The card's values, and what the read has found beside the lock.
-ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
+/// The card names only a single holder, and has no fingerprint.
+QList<CardLine> holderAndTokenLines(const LockInspection& seen)
 {
-    ShownFields fields;
-    const auto add = [&fields](const char* name, const QString& value, bool isOnCard = true) {
-        fields.append({ name, value, isOnCard });
-    };
-    const bool isKnownKind = seen.family != FamilyId::None || described.sheet.hold;
+    QList<CardLine> lines;
+    if (seen.holders.size() > 1) {
+        const LockRecord record = recordOf(seen);
+        for (const LockHolder& holder : seen.holders) {
+            lines.append({ cardFactLabel(CardFact::Holder), holderText(holder, holdAgeOf(record, holder, seen.at)) });
+            lines.append({ Cli::tr("Fingerprint"), u'#' + tokenFingerprint(holder.token) });
+        }
+    } else if (seen.hasToken) {
+        lines.append({ Cli::tr("Fingerprint"), u'#' + tokenFingerprint(seen.token) });
+    }
 
-    // A key without a holder has an age too, but its card has none.
-    if (const CardValue& held = described.card.fact(CardFact::HeldFor); !held.text.isEmpty())
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), held.line());
-    else if (seen.held && seen.heldMs > 0)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
-            holdAgeText({ Milliseconds(seen.heldMs), seen.heldBound }));
+    lines.append({ Cli::tr("Decoded"), decodedTokenText(seen) });
+    if (seen.freePermits)
+        lines.append({ Cli::tr("Free"), QString::number(*seen.freePermits) });
+    return lines;
+}
 
-    add(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), described.problem.text);
-    add(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), described.client.text);
-    if (seen.held && isKnownKind)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), described.alive.text);
-    add(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
-        seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
-    if (described.sheet.hold)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "deadline"), storedDeadlineText(*described.sheet.hold));
-    add(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(described.sheet, FactPart::Lease));
-
-    // Any read resets the idle time, so on a terminal it would contradict the card's age.
-    if (seen.idleSeconds >= 0)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
+/// What the read has found beside the hold.
+QList<CardLine> surroundingLines(const LockInspection& seen, const FactSheet& sheet)
+{
+    QList<CardLine> lines;
+    // Any read resets the idle time, so a bare number would seem to contradict the card's age.
+    if (seen.idleSeconds >= 0) {
+        const QString idle = durationText(std::chrono::seconds(seen.idleSeconds));
+        lines.append({ Cli::tr("Idle"), Cli::tr("%1 since the key was last read or written").arg(idle) });
+    }
     if (seen.fence)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "fence"), QString::number(*seen.fence), false);
-    if (isKnownKind)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), described.waiting.text);
+        lines.append({ Cli::tr("Fence"), QString::number(*seen.fence) });
 
     for (const QByteArray& key : seen.together)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key), false);
-    if (const QString others = multiLockText(seen); !others.isEmpty())
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "multi-lock"), others, false);
-    for (const AuxiliaryFound& found : seen.auxiliary)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
-    return fields;
+        lines.append({ Cli::tr("Together"), displayText(key) });
+    lines.append({ Cli::tr("Multi-lock"), multiLockText(seen) });
+    for (const QStringList related = relatedKeyLines(sheet); const QString& text : related)
+        lines.append({ factLabel(FactPart::Related), text });
+    return lines;
 }
 
-ShownFields pastFields(const ShownKey& shown)
+/// The lines that follow the card's evidence.
+QList<CardLine> linesBeyondCard(const LockInspection& seen, const ShownKey& shown)
 {
-    const QString endings = factText(shown.described.sheet, FactPart::Endings);
-    return { { QT_TRANSLATE_NOOP("lockscope::Cli", "clients"), shown.earlierClients },
-        { QT_TRANSLATE_NOOP("lockscope::Cli", "endings"),
-            endings.isEmpty() ? Cli::tr("unknown: none was recorded") : endings, endings.isEmpty() } };
-}
+    const FactSheet& sheet = shown.described.sheet;
+    QList<CardLine> lines;
+    lines.append({ Cli::tr("Node"), QStringLiteral("%1 db %2").arg(seen.node, QString::number(seen.database)) });
+    if (seen.exists)
+        lines += recognitionLines(seen, shown) + holderAndTokenLines(seen) + surroundingLines(seen, sheet);
+    lines.append({ factLabel(FactPart::Clients), shown.earlierClients });
+    lines.append({ factLabel(FactPart::Endings), factText(sheet, FactPart::Endings) });
 
-ShownFields shownFieldsOf(const LockInspection& seen, const ShownKey& shown)
-{
-    if (!seen.exists) {
-        const ShownField stored { QT_TRANSLATE_NOOP("lockscope::Cli", "stored"),
-            factText(shown.described.sheet, FactPart::Stored), true };
-        return placeFields(seen) + ShownFields { stored } + pastFields(shown);
-    }
-
-    // The command ends the line, so that it can be copied whole.
-    const CardStep& step = shown.described.card.next;
-    const QString advice = QString(step.text + u' ' + step.commandWarning).trimmed();
-    const ShownField next { QT_TRANSLATE_NOOP("lockscope::Cli", "next"),
-        step.command.isEmpty() ? advice : Cli::tr("%1 Run: %2").arg(advice, step.command), true };
-    return placeFields(seen) + recognitionFields(seen, shown) + tokenFields(seen) + holdFields(seen, shown.described)
-        + pastFields(shown) + ShownFields { next };
-}
-
-QString fieldListText(const ShownFields& fields)
-{
-    QString text;
-    for (const ShownField& field : fields) {
-        if (!field.value.isEmpty())
-            text += Cli::tr(field.name).leftJustified(12) + u' ' + field.value + u'\n';
-    }
-    return text;
-}
-
-/// The card, followed by the fields that it does not have.
-QString shownCardText(const LockCard& card, const ShownFields& fields, CardDetail detail, const TerminalStyle& style)
-{
-    QList<CardLine> steps = cardStepLines(card, detail);
-    if (detail == CardDetail::Brief && !card.furtherSteps.isEmpty())
-        steps.append({ {}, Cli::tr("Use --verbose for further steps.") });
-
-    QList<CardLine> details = cardEvidenceLines(card, CardDetail::Full);
-    for (const ShownField& field : fields) {
-        if (!field.isOnCard && !field.value.isEmpty())
-            details.append({ capitalized(Cli::tr(field.name)), field.value });
-    }
-    return paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
-        + cardBlockText(cardFactLines(card) + steps, style) + u'\n' + cardBlockText(details, style);
+    lines.removeIf([](const CardLine& line) { return line.text.isEmpty(); });
+    return lines;
 }
 
 void writeShownKey(Session& session, const LockInspection& seen, const ShownKey& shown)
 {
-    const ShownFields fields = shownFieldsOf(seen, shown);
-    const TerminalStyle style = TerminalStyle::of(session.streams().out);
+    // Other commands refer to this one for the whole key, and for all related keys.
+    LockCard card = shown.described.card;
+    if (const QString key = displayText(seen.key); !card.subject.contains(key))
+        card.subject = key;
+    card.evidence.removeIf([](const CardEvidence& line) { return line.topic == EvidenceTopic::RelatedKeys; });
+
     const CardDetail detail = session.invocation().verbose ? CardDetail::Full : CardDetail::Brief;
-    if (style.width > 0)
-        session.writeReport(shownCardText(shown.described.card, fields, detail, style).toUtf8());
-    else
-        session.writeReport(fieldListText(fields).toUtf8());
+    QList<CardLine> steps = cardStepLines(card, detail);
+    if (detail == CardDetail::Brief && !card.furtherSteps.isEmpty())
+        steps.append({ {}, Cli::tr("Use --verbose for further steps.") });
+
+    const TerminalStyle style = TerminalStyle::of(session.streams().out);
+    const QString text = paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
+        + cardBlockText(cardFactLines(card) + steps, style) + u'\n'
+        + cardBlockText(cardEvidenceLines(card, CardDetail::Full) + linesBeyondCard(seen, shown), style);
+    session.writeReport(text.toUtf8());
 }
 
 class ShowCommand final : public Command {

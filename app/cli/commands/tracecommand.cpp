@@ -301,12 +301,9 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
     }
     if (!invocation().json) {
         const int width = TerminalStyle::of(session.streams().out).width;
-        const TextReader reader = width > 0 ? TextReader::Person : TextReader::Script;
         constexpr int mostLocks = 30;
         const TreeFilter filter { !invocation().verbose, m_request.scope.key };
-        session.writeReport((width > 0 ? traceToText(report, further, reader, width, mostLocks, filter)
-                                       : traceToText(report, further, reader))
-                                .toUtf8());
+        session.writeReport(traceToText(report, further, width, mostLocks, filter).toUtf8());
         if (!m_input)
             offerLocks(session, report);
     } else if (!m_showsCommands) { // or else each line is a command

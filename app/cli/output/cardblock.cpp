@@ -15,7 +15,7 @@ QString cardBlockText(const QList<CardLine>& lines, const TerminalStyle& style)
         QString laidOut;
         if (!line.isVerbatim)
             laidOut = hangingLines(label, line.text, valueColumn, style.width).chopped(1);
-        else if (label.isEmpty() && valueColumn + cellWidth(line.text) > style.width)
+        else if (label.isEmpty() && style.width > 0 && valueColumn + cellWidth(line.text) > style.width)
             laidOut = line.text;
         else
             laidOut = fitted(label, valueColumn) + line.text;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/output/locklisting.h"
 
+#include "assessment/assessment.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardsentences.h"
-#include "assessment/suspiciontext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
@@ -47,20 +47,6 @@ Tone toneOfLock(const LockRecord& lock)
     constexpr int lowestCriticalRank = 70;
     const int rank = stuckScore(lock);
     return rank >= lowestCriticalRank ? Tone::Critical : rank > 0 ? Tone::Warning : Tone::Plain;
-}
-
-/// Scripts rely on the labels, so these lines may repeat each other.
-QStringList pipedSuspectLines(const LockRecord& lock, SteadyTime now)
-{
-    QStringList evidence;
-    if (const Assessment verdict = assess(lock, now); verdict.problem) {
-        evidence += QStringLiteral("%1: %2").arg(problemKindName(*verdict.problem), problemPhrase(verdict));
-        evidence += QStringLiteral("%1: %2").arg(livenessName(verdict.liveness), livenessText(lock, verdict, now));
-    }
-    for (const Suspicion& suspicion : suspicionsOf(lock))
-        evidence += QStringLiteral("%1: %2").arg(
-            suspicionName(suspicion.kind), suspicionEvidence(lock, suspicion.kind, now));
-    return evidence;
 }
 
 /// The card without what is unknown, and without the age and the token, which the row has.
@@ -194,27 +180,25 @@ void LockListing::writePossible() const
     possible.flush();
 }
 
-void LockListing::writeSuspects(bool asTable) const
+void LockListing::writeSuspects(bool withTitles) const
 {
     const std::vector<LockColumn> columns { LockColumn::Suspicion, LockColumn::Key, LockColumn::Family,
         LockColumn::Token, LockColumn::Held, LockColumn::Rhythm };
     TextTable suspects = table(columns, true);
-    if (asTable && !m_snapshot.locks.empty())
+    if (withTitles && !m_snapshot.locks.empty())
         suspects.add(titleRow(columns), Tone::Heading);
-    QString text;
+
+    LockCellStyle cellStyle = textCellStyle();
+    if (m_style.width == 0)
+        cellStyle.longestKey = cellStyle.longestHolder = 0;
     for (const LockRecord& lock : m_snapshot.locks) {
-        TextTable::Row cells = row(lock, columns);
-        if (asTable) {
-            suspects.add(std::move(cells), toneOfLock(lock), suspectCardLines(lock, m_snapshot.takenAt));
-            continue;
-        }
-        cells.front() = cells.front().rightJustified(3);
-        QStringList evidence = pipedSuspectLines(lock, m_snapshot.takenAt);
-        evidence.prepend(QStringList(cells.begin(), cells.end()).join(u"  "));
-        text += evidence.join(u"\n     ") + u'\n';
+        TextTable::Row cells;
+        for (const LockColumn column : columns)
+            cells.push_back(
+                lockCell(lock, column, cellStyle, m_snapshot.takenAt, m_snapshot.status.nodeName(lock.node)));
+        suspects.add(std::move(cells), toneOfLock(lock), suspectCardLines(lock, m_snapshot.takenAt));
     }
     suspects.flush();
-    m_write(text.toUtf8());
 }
 
 } // namespace lockscope::cli

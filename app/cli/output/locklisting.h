@@ -19,8 +19,8 @@ public:
     void writeTable(const std::vector<LockColumn>& chosen) const;
     /// For programs: nothing is shortened, and columns are separated by tabs.
     void writeTabbed(const std::vector<LockColumn>& columns, bool withTitles) const;
-    /// Each lock on a line, with the evidence below it. `asTable`: aligned, under a header.
-    void writeSuspects(bool asTable) const;
+    /// Each lock on a line, with the evidence below it. Without a width, keys and tokens are whole.
+    void writeSuspects(bool withTitles) const;
 
 private:
     [[nodiscard]] TextTable table(const std::vector<LockColumn>& columns, bool mayHide) const;

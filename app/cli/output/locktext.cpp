@@ -37,6 +37,14 @@ QString columnText(const LockRecord& record, LockColumn column, const WatchStatu
     return lockCell(record, column, style, now, status.nodeName(record.node));
 }
 
+QString ownerHintsText(const QList<OwnerHint>& hints)
+{
+    QStringList parts;
+    for (const OwnerHint& hint : hints)
+        parts << QString::fromUtf8(hint.name) + QLatin1Char(' ') + hint.value;
+    return displayText(parts.join(QStringLiteral(", ")).toUtf8());
+}
+
 QString fitted(const QString& text, int cells, bool rightAligned)
 {
     const int width = cellWidth(text);

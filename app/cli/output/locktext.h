@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/text/cellwidth.h"
+#include "families/model/lockfamily.h"
 #include "locks/changes/lockdelta.h"
 #include "table/lockcolumn.h"
 
@@ -15,6 +16,8 @@ namespace lockscope::cli {
 [[nodiscard]] LockCellStyle textCellStyle();
 [[nodiscard]] QString columnText(
     const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now);
+/// `host web-3, pid 2231`; empty without hints.
+[[nodiscard]] QString ownerHintsText(const QList<OwnerHint>& hints);
 /// Cut with an ellipsis or filled with blanks to exactly this many cells; `rightAligned` fills on the left.
 [[nodiscard]] QString fitted(const QString& text, int cells, bool rightAligned = false);
 /// How whole and how old the picture is, in one line.

@@ -5,10 +5,10 @@
 #include "base/text/bytetext.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/clitext.h"
+#include "families/model/serialisedtext.h"
 #include "operations/release/acttext.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/cautiontext.h"
-#include "reports/facts/facttext.h"
 
 namespace lockscope::cli {
 
@@ -41,47 +41,26 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
     });
 }
 
-QString holderAndAgeText(const LockCard& card)
-{
-    const CardValue& holder = card.fact(CardFact::Holder);
-    const CardValue& held = card.fact(CardFact::HeldFor);
-    return held.text.isEmpty() ? holder.line() : Cli::tr("%1; held for %2").arg(holder.line(), held.line());
-}
-
 } // namespace
 
-QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described, LockAct act)
-{
-    QList<ImpactLine> lines;
-    for (const FactPart part : { FactPart::Stored, FactPart::Related, FactPart::Lease })
-        lines.append({ factLabel(part), factText(described.sheet, part) });
-
-    ImpactLines effects = impactLines(impact, act);
-    lines += { { cardFactLabel(CardFact::Holder), holderAndAgeText(described.card) },
-        std::exchange(effects.together, {}), described.problem, described.client, described.alive, described.waiting };
-    lines += effects.all();
-
-    QString text;
-    for (const ImpactLine& line : std::as_const(lines)) {
-        if (!line.text.isEmpty())
-            text += QStringLiteral("  %1: %2\n").arg(line.subject, line.text);
-    }
-    return text;
-}
-
-QString terminalImpactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
+QString impactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
     const TerminalStyle& style, CardDetail detail)
 {
+    const ReleaseCandidate& candidate = review.at(index);
+    const SharedLock& hold = described.sheet.hold;
+
     // Without a token on the card, the lock's first line names the selected holder and that holder's TTL.
     LockCard card = described.card;
-    if (card.fact(CardFact::Token).text.isEmpty())
+    QString& token = card.fact(CardFact::Token).text;
+    if (token.isEmpty())
         card.fact(CardFact::Ttl) = {};
+    else if (style.width == 0 && hold && !hold->token.isEmpty())
+        token = displayToken(hold->token);
 
     QList<CardLine> lines { { Cli::tr("Verdict"), cardVerdictText(card), false, card.tone } };
     lines += cardFactLines(card) + cardEvidenceLines(card, CardDetail::Full);
 
-    const ReleaseCandidate& candidate = review.at(index);
-    bool isWarned = described.alive.worrying || hasCautionOrCounter(review, index);
+    bool isWarned = described.hasWarning() || hasCautionOrCounter(review, index);
     for (const QList<ImpactLine> effects = impactLines(*candidate.impact, review.act().act).all();
          const ImpactLine& effect : effects) {
         lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
@@ -96,7 +75,7 @@ QString terminalImpactText(const ReleaseReview& review, qsizetype index, const I
 
     QString text = cardBlockText(lines, style);
     const bool isReleased = review.act().act == LockAct::Release && review.forecast(index).isSent();
-    if (const SharedLock& hold = described.sheet.hold; hold && isReleased)
+    if (hold && isReleased)
         text += u"  " + releaseAdvice({ { &*hold, verdictOfCandidate(candidate) } }, false, isWarned) + u'\n';
     return text;
 }

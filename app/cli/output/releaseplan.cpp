@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/output/cardblock.h"
+#include "cli/output/locktext.h"
 #include "cli/output/releaseimpact.h"
 #include "cli/output/texttable.h"
 #include "families/familyregistry.h"
@@ -132,14 +133,6 @@ QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype ke
     return text;
 }
 
-QString hintsText(const QList<OwnerHint>& hints)
-{
-    QStringList parts;
-    for (const OwnerHint& hint : hints)
-        parts << QString::fromUtf8(hint.name) + QLatin1Char(' ') + hint.value;
-    return displayText(parts.join(QStringLiteral(", ")).toUtf8());
-}
-
 QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& expected)
 {
     const LockInspection found = describeHolder(candidate.found, expected.target.expectedToken);
@@ -149,16 +142,15 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
                                        : durationText(Milliseconds(found.ttlMs));
     return Cli::tr("%1: %2 (holder: %3, TTL: %4)")
                .arg(displayText(candidate.seen.key), plannedText(expected, hasWrongToken(candidate)),
-                   found.owner.isEmpty() ? holder : QString(holder + u' ' + hintsText(found.owner)), left)
+                   found.owner.isEmpty() ? holder : QString(holder + u' ' + ownerHintsText(found.owner)), left)
         + QLatin1Char('\n');
 }
 
 /// `described` is empty if the plan shows no card of this lock.
-QString plannedLockText(const ReleaseCandidate& candidate, const std::optional<ImpactCard>& described,
-    const ForceReleaseResult& expected, const TerminalStyle& style)
+QString plannedLockText(
+    const ReleaseCandidate& candidate, const std::optional<ImpactCard>& described, const ForceReleaseResult& expected)
 {
-    const bool doesCardNameHolder
-        = described && style.width > 0 && !described->card.fact(CardFact::Token).text.isEmpty();
+    const bool doesCardNameHolder = described && !described->card.fact(CardFact::Token).text.isEmpty();
     if (!doesCardNameHolder)
         return lockLine(candidate, expected);
     return Cli::tr("%1: %2").arg(displayText(candidate.seen.key), plannedText(expected, hasWrongToken(candidate)))
@@ -171,10 +163,8 @@ QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& ta
     QString text;
     if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())
         text += QStringLiteral("  %1\n").arg(missing);
-    if (detail != PlanDetail::Brief) {
-        const QString explanation = actExplanation(target.family, target.act);
-        text += width > 0 ? hangingLines({}, explanation, 2, width) : QStringLiteral("  %1\n").arg(explanation);
-    }
+    if (detail != PlanDetail::Brief)
+        text += hangingLines({}, actExplanation(target.family, target.act), 2, width);
     if (detail == PlanDetail::Commands)
         text += actShellCommand(target, impact.seen.node) + QLatin1Char('\n');
     return text;
@@ -217,9 +207,10 @@ QString sharedNotesText(const QList<QList<CardLine>>& notesByRow, const Terminal
     return cardBlockText(lines, style);
 }
 
-void addPlannedRow(TextTable& table, const ReleaseReview& review, qsizetype index, const LockCard& card)
+void addPlannedRow(
+    TextTable& table, const ReleaseReview& review, qsizetype index, const LockCard& card, const TerminalStyle& style)
 {
-    constexpr int longestToken = 20;
+    const int longestToken = style.width > 0 ? 20 : 0;
     const ReleaseCandidate& candidate = review.at(index);
     const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(index);
     const LockInspection found = describeHolder(candidate.found, expected.first().target.expectedToken);
@@ -242,15 +233,16 @@ void addPlannedRow(TextTable& table, const ReleaseReview& review, qsizetype inde
         Tone::Plain, details);
 }
 
-/// The preview of several locks on a terminal.
-QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style)
+/// The preview of several locks.
+QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style, bool withTitles)
 {
     const TextTable::Row titles { QStringLiteral("#"), Cli::tr("KEY"), Cli::tr("VERDICT"), Cli::tr("HOLDER"),
         Cli::tr("WAITERS"), Cli::tr("HELD"), Cli::tr("TTL") };
     QByteArray rows;
     TextTable table(std::vector<TextTable::Column>(titles.size()), [&rows](const QByteArray& piece) { rows += piece; });
     table.foldTo(style, { 3 }); // the holder
-    table.add(titles, Tone::Heading);
+    if (withTitles)
+        table.add(titles, Tone::Heading);
 
     QList<QList<CardLine>> notes;
     std::vector<ImpactCard> cards(size_t(review.count()));
@@ -265,7 +257,7 @@ QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style
             described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
             notes.last() += plannedLockNotes(*candidate.impact, described, expected.target);
         }
-        addPlannedRow(table, review, i, described.card);
+        addPlannedRow(table, review, i, described.card, style);
 
         isWarned = isWarned || hasCautionOrCounter(review, i)
             || std::ranges::count(notes.constLast(), CardTone::Warning, &CardLine::tone) > 0;
@@ -371,12 +363,12 @@ void writeLeftOutCounts(JsonWriter& json, const ReleaseSelection& selection)
 
 } // namespace
 
-QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style)
+QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style, bool withTitles)
 {
     if (review.count() == 0)
         return Cli::tr("no lock matches").toUtf8() + '\n';
-    if (review.count() > 1 && style.width > 0 && detail == PlanDetail::Whole)
-        return planTableText(review, style);
+    if (review.count() > 1 && detail == PlanDetail::Whole)
+        return planTableText(review, style, withTitles);
 
     QString text;
     for (qsizetype i = 0; i < review.count(); ++i) {
@@ -389,13 +381,11 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
         if (wasWeighed && detail != PlanDetail::Brief)
             described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
 
-        text += plannedLockText(candidate, described, expected.first(), style) + otherHoldersText(expected, kept);
+        text += plannedLockText(candidate, described, expected.first()) + otherHoldersText(expected, kept);
         for (const NodeForecast& node : forecastNodes(candidate.found.nodes, target))
             text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
-        if (described) {
-            text += style.width > 0 ? terminalImpactText(review, i, *described, style)
-                                    : pipedImpactText(*candidate.impact, *described, review.act().act);
-        }
+        if (described)
+            text += impactText(review, i, *described, style);
         // The full preview has this among its lines.
         if (const QString others = multiLockText(candidate.found);
             !described && review.count() == 1 && !others.isEmpty())
@@ -419,8 +409,8 @@ QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& sty
         return '\n' + lockLine(candidate, expected).toUtf8();
 
     const ImpactCard described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
-    const QString text = u'\n' + plannedLockText(candidate, described, expected, style)
-        + terminalImpactText(review, 0, described, style, CardDetail::Brief)
+    const QString text = u'\n' + plannedLockText(candidate, described, expected)
+        + impactText(review, 0, described, style, CardDetail::Brief)
         + plannedActText(*candidate.impact, expected.target, PlanDetail::Brief, style.width);
     return text.toUtf8();
 }
@@ -448,7 +438,7 @@ QByteArray batchPlanText(const ReleaseReview& review)
             continue;
 
         const QList<ImpactLine> facts
-            = QList { impactCard(*candidate.impact, {}).alive } + impactLines(*candidate.impact).all();
+            = QList { livenessLine(impactCard(*candidate.impact, {})) } + impactLines(*candidate.impact).all();
         for (const ImpactLine& fact : facts) {
             if (fact.worrying)
                 text += QStringLiteral("  ! ") + fact.text + QLatin1Char('\n');

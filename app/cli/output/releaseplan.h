@@ -12,8 +12,9 @@ namespace lockscope::cli {
 // A force-release in words, before it and after it. What is decided, ReleaseReview decides.
 
 /// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
-/// `style` is that of the stream which receives the text.
-[[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style);
+/// `style` is that of the stream which receives the text. `withTitles`: the table of several locks has its header.
+[[nodiscard]] QByteArray planText(
+    const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style, bool withTitles = true);
 /// The key, the verdict, the holder and the warnings of the only lock, for a terminal on which the beginning of
 /// planText() has scrolled away. Empty for several locks.
 [[nodiscard]] QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& style);

@@ -95,6 +95,8 @@ public:
     [[nodiscard]] bool outputClosed() const { return m_outputClosed; }
     /// What is wrong, on standard error, and goes on.
     void complain(const QString& text);
+    /// False for --quiet in a pipe.
+    [[nodiscard]] bool showsTableHeader() const { return m_streams.outIsTerminal || !m_invocation.quiet; }
     /// A remark on standard error, unless --quiet.
     void note(const QString& text);
     /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides

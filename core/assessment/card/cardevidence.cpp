@@ -52,6 +52,14 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
     return lines;
 }
 
+QString storedDeadlineText(const LockRecord& lock)
+{
+    const std::optional<qint64> deadlineMs = storedDeadlineMs(lock);
+    return deadlineMs ? CardWords::tr("%1, stored in the value")
+                            .arg(QDateTime::fromMSecsSinceEpoch(*deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss"))
+                      : QString();
+}
+
 } // namespace
 
 CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
@@ -59,14 +67,6 @@ CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
     return {
         .label = CardWords::tr("Evidence"), .text = text, .isDecisive = isDecisive, .topic = EvidenceTopic::Sentence
     };
-}
-
-QString storedDeadlineText(const LockRecord& lock)
-{
-    const std::optional<qint64> deadlineMs = storedDeadlineMs(lock);
-    return deadlineMs ? CardWords::tr("%1, stored in the value")
-                            .arg(QDateTime::fromMSecsSinceEpoch(*deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss"))
-                      : QString();
 }
 
 QStringList holdWarnings(const JudgedHold& hold, const CardContext& context)

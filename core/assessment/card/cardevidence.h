@@ -13,7 +13,4 @@ namespace lockscope {
 /// With the label `Evidence`.
 [[nodiscard]] CardEvidence sentenceEvidence(const QString& text, bool isDecisive);
 
-/// The deadline in the lock's value, in local time; empty if the value has none.
-[[nodiscard]] QString storedDeadlineText(const LockRecord& lock);
-
 } // namespace lockscope

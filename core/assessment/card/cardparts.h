@@ -45,7 +45,7 @@ struct CardValue {
 };
 
 /// What a line of evidence is about, as far as a layout depends on it.
-enum class EvidenceTopic : quint8 { Other, Sentence, WaiterNames, ClientCommands, Endings };
+enum class EvidenceTopic : quint8 { Other, Sentence, WaiterNames, ClientCommands, Endings, RelatedKeys };
 
 /// Something that supports the verdict, and that the facts do not state.
 struct CardEvidence {

@@ -77,6 +77,8 @@ CardEvidence factEvidence(FactPart part, const QString& text, bool isDecisive)
         evidence.topic = EvidenceTopic::ClientCommands;
     else if (part == FactPart::Endings)
         evidence.topic = EvidenceTopic::Endings;
+    else if (part == FactPart::Related)
+        evidence.topic = EvidenceTopic::RelatedKeys;
     return evidence;
 }
 

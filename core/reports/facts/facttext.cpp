@@ -396,6 +396,19 @@ QString storedValueText(const StoredFacts& stored)
     return factsWithCommas(facts);
 }
 
+QStringList relatedKeyLines(const FactSheet& sheet)
+{
+    if (!sheet.stored)
+        return {};
+
+    QStringList lines;
+    for (const RelatedKeyFacts& key : sheet.stored->relatedKeys) {
+        lines += FactWords::tr("%1 (%2)").arg(
+            displayText(key.key), factsWithCommas({ key.role, QString::fromUtf8(key.type), factTtlText(key.ttlMs) }));
+    }
+    return lines;
+}
+
 QString factLabel(FactPart part)
 {
     static constexpr std::array labels { QT_TRANSLATE_NOOP("lockscope::Facts", "Stored"),

@@ -35,6 +35,8 @@ enum class FactDetail : quint8 {
 [[nodiscard]] QList<QStringList> factTable(const FactSheet& sheet, FactPart part);
 /// The type, size and kind of the stored value, without its token and TTL. Empty if the key does not exist.
 [[nodiscard]] QString storedValueText(const StoredFacts& stored);
+/// Every related key in full, with its role, type and TTL. FactPart::Related is the summary of these lines.
+[[nodiscard]] QStringList relatedKeyLines(const FactSheet& sheet);
 /// Whether a part says more than that nothing happened.
 [[nodiscard]] bool isFactNotable(const FactSheet& sheet, FactPart part);
 

@@ -465,7 +465,7 @@ void CliAnswersTest::thePreviewOfSeveralLocksIsATable()
     QCOMPARE(text.count(u"Recommendation"), 1);
     QCOMPARE(text.count(u"Afterwards"), 1);
     QVERIFY2(text.contains(u"[4] "), qPrintable(text)); // the warning about its constant token
-    QCOMPARE(answerOf(cli, preview).out.count("  Afterwards: "), 10);
+    QCOMPARE(answerOf(cli, preview).out.count("Afterwards"), 1);
 }
 
 void CliAnswersTest::thePreviewTableKeepsAnEarlierAge()

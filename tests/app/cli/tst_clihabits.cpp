@@ -425,7 +425,7 @@ void CliHabitsTest::pipedListIsPlain()
             .arg(QLatin1StringView(token)));
     QVERIFY2(table.contains(expected), qPrintable(table));
     const CliResult stuck = run(QStringLiteral("list --stuck"));
-    static const QRegularExpression suspect(QStringLiteral("^ *\\d+  lock:z  .*\n     no_ttl: .*\n$"));
+    static const QRegularExpression suspect(QStringLiteral("^SCORE +KEY .*\n *\\d+ +lock:z  .*\n(     .*\n)+$"));
     QVERIFY2(QString::fromUtf8(stuck.out).contains(suspect), stuck.out.constData());
     QVERIFY2(stuck.err.startsWith("lockscope-cli: 1 possibly stuck (total: 2 locks, complete"), stuck.err.constData());
 }
@@ -459,7 +459,7 @@ void CliHabitsTest::showPrintsAUsableFingerprint()
 {
     const QString fingerprint = u'#' + tokenFingerprint(token);
     QVERIFY(
-        run(QStringLiteral("show lock:a")).out.contains(QByteArray("\nfingerprint  " + fingerprint.toUtf8() + '\n')));
+        run(QStringLiteral("show lock:a")).out.contains(QByteArray("\n  Fingerprint  " + fingerprint.toUtf8() + '\n')));
     QCOMPARE(run(u"force-release lock:a --yes --reason r --expect-token " + fingerprint).status, 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
 }
@@ -519,7 +519,7 @@ void CliHabitsTest::aProductionConnectionCanBeWritable()
 void CliHabitsTest::showAndTheQuickStartPointToDiagnose()
 {
     QVERIFY(m_cli->run({}).err.contains("lockscope-cli diagnose"));
-    QVERIFY(run(QStringLiteral("show lock:a")).out.contains("Run: lockscope-cli diagnose lock:a --uri "));
+    QVERIFY(run(QStringLiteral("show lock:a")).out.contains("  lockscope-cli diagnose lock:a --uri "));
     PseudoTerminal terminal(70, 24);
     const auto process = terminal.start(cliPath(), words(QStringLiteral("show lock:a")), m_cli->environment());
     QVERIFY(terminal.waitFor("\nlockscope-cli diagnose lock:a --uri "));

@@ -301,7 +301,7 @@ void CliMemoryTest::showDoesNotPointBackToADiagnosis()
 
     QVERIFY(one.run(u"trace --yes --force --duration 1s --json"_s).json().contains(u"locks"));
     const QByteArray shown = one.run(u"show lock:export"_s).out;
-    QVERIFY2(shown.contains("fingerprint") && !shown.contains("diagnose"), shown.constData());
+    QVERIFY2(shown.contains("Fingerprint") && !shown.contains("diagnose"), shown.constData());
 }
 
 QTEST_GUILESS_MAIN(CliMemoryTest)

@@ -259,7 +259,6 @@ void AgreementTest::aTraceHasTheVerdictOfTheCard()
                 continue;
             ofCard += problemCard(report.problems.front(), { .now = report.takenAt }).verdict;
             ofTrace += traceFindingHeading(finding).section(QStringLiteral(" ("), 0, 0);
-            QVERIFY(traceFindingHeading(finding, TextReader::Script).startsWith(u"Blocking ("));
         }
     });
     std::ignore = replay.diagnose(40s);

@@ -162,7 +162,7 @@ void ClaimsTest::aBlockedClientMayHold()
     preview.known = next.list().at(0);
     preview.seen = inspectionOf(*preview.known, {}, preview.known->verifiedAt);
     QCOMPARE(evidenceIn(*preview.known).blockedClients.size(), isClaimed ? 1 : 0);
-    QCOMPARE(impactCard(preview, {}).alive.text.contains(u"such as 10.7.7.7:7"), isClaimed);
+    QCOMPARE(livenessLine(impactCard(preview, {})).text.contains(u"such as 10.7.7.7:7"), isClaimed);
 }
 
 void ClaimsTest::theReleaseIsSuspectedFirst_data()

@@ -512,7 +512,7 @@ void VerdictInvariantsTest::anotherLockShowsThatTheOwnerRuns()
     ReleaseImpact impact;
     impact.known = next.shown("lock:report");
     impact.seen = inspectionOf(*impact.known, next.status, next.clock.now());
-    const ImpactLine alive = impactCard(impact, {}).alive;
+    const ImpactLine alive = livenessLine(impactCard(impact, {}));
     QVERIFY(alive.worrying);
     QVERIFY2(alive.text.contains(u"The holder's process was still running 5 s ago"), qPrintable(alive.text));
 }

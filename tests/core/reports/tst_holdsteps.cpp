@@ -411,11 +411,11 @@ void HoldStepsTest::theTreeOmitsLocksThatBlockNobody()
         capture.setNx(secondWorker, "lock:wanted", storyToken(2));
 
     const TraceReport report = capture.report();
-    const QString tree = traceToText(report, {}, TextReader::Person, 100, 30, { true, "lock:named" });
+    const QString tree = traceToText(report, ProblemReport(), 100, 30, { true, "lock:named" });
     QVERIFY2(tree.contains(u"  lock:wanted ") && tree.contains(u"  lock:named ") && !tree.contains(u"lock:alone"),
         qPrintable(tree));
     QVERIFY(tree.contains(u"Locks that block nobody: 1."));
-    QVERIFY(traceToText(report, {}, TextReader::Script).contains(u"lock:alone"));
+    QVERIFY(traceToText(report, ProblemReport(), 100, 30).contains(u"lock:alone"));
 }
 
 QTEST_GUILESS_MAIN(HoldStepsTest)

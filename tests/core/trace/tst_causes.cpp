@@ -625,7 +625,7 @@ void CausesTest::theFirstLineTellsTheTruth()
     const TraceReport trace = traceWith(contention);
 
     const QString diagnosed = incidentToText(incident, false).section(u'\n', 0, 0);
-    const QString traced = traceToText(trace, {}, TextReader::Script).section(u'\n', 0, 0);
+    const QString traced = traceToText(trace, ProblemReport(), 0, 30).section(u'\n', 0, 0);
     const AnswerNote window = firstNoteOfWindow(incident.diagnosis, trace);
     QVERIFY2(diagnosed.startsWith(start.isEmpty() ? u"No problems found."_s : start), qPrintable(diagnosed));
     QVERIFY2(traced.startsWith(start.isEmpty() ? u"Traced for"_s : start), qPrintable(traced));

@@ -93,7 +93,7 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
 
     const QString shown = QString::fromUtf8(m_server->cli.run({ u"show"_s, QString::fromLatin1(key) }).out);
     const QString stored = u"string, 32 bytes"_s;
-    QVERIFY2(shown.section(u"\nstored "_s, 1).trimmed().startsWith(stored), qPrintable(shown));
+    QVERIFY2(shown.section(u"\n  Stored "_s, 1).trimmed().startsWith(stored), qPrintable(shown));
     QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(stored), qPrintable(shownFacts()), patience);
     keepPictures(u"facts-details"_s);
 

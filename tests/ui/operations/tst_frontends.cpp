@@ -37,7 +37,6 @@ private Q_SLOTS:
     void allReleaseTheSameHolds();
     void allDescribeALockAlike_data();
     void allDescribeALockAlike();
-    void pipedOutputKeepsItsLabels();
     void windowExplainsAnUnprovenAge();
     void windowKeepsANewHoldWithTheSameToken_data();
     void windowKeepsANewHoldWithTheSameToken();
@@ -400,32 +399,10 @@ void FrontEndsTest::allDescribeALockAlike()
         };
         const QStringList shown { valueOf("Holder"), valueOf("Waiters"), comparableAge(valueOf("Held for")) };
         QVERIFY2(shown == facts, qPrintable(facts.join(u'|') + u'\n' + screen));
-        QVERIFY2(screen.count(QRegularExpression(verdict + u"(?! for)")) == 1 && screen.count(u"2 h 30 m") == 1,
-            qPrintable(screen));
+        // The idle time of `show` is another fact, even if it is equally long.
+        const qsizetype ages = screen.count(u"2 h 30 m") - valueOf("Idle").count(u"2 h 30 m");
+        QVERIFY2(screen.count(QRegularExpression(verdict + u"(?! for)")) == 1 && ages == 1, qPrintable(screen));
     }
-}
-
-void FrontEndsTest::pipedOutputKeepsItsLabels()
-{
-    CliFixture cli(cliPath());
-    createBlockingLock(cli);
-    const auto labelsOf = [&cli](const QString& line, const QString& pattern) {
-        const QString text = QString::fromUtf8(cli.run(line.split(u' ')).out);
-        QStringList labels;
-        for (auto matches = QRegularExpression(pattern).globalMatch(text); matches.hasNext();)
-            labels += matches.next().captured(1);
-        labels.removeDuplicates();
-        return labels.join(u',');
-    };
-
-    QCOMPARE(labelsOf(QStringLiteral("show lock:payout"), QStringLiteral(R"((?m)^(\S+(?: for)?)  )")),
-        u"key,node,state,type,stored,family,confidence,token,fingerprint,owner,held for,problem,alive?,remaining,idle,"
-        u"waiters,multi-lock,beside,endings,next");
-    cli.ask({ "FLUSHALL" });
-    createBlockingLock(cli);
-    QCOMPARE(labelsOf(QStringLiteral("force-release lock:payout --any-token --dry-run"),
-                 QStringLiteral(R"((?m)^  (\S+): )")),
-        u"Stored,Related,Holder,Together,Problem,Alive?,Waiting,Fencing,Afterwards");
 }
 
 void FrontEndsTest::windowExplainsAnUnprovenAge()

@@ -81,7 +81,7 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
             "diagnose --no-trace --duration 1s", "trace lock:billing --yes --force --duration 6s" }) {
         const CliResult text = fixture.cli.run(words(command));
         const QByteArray all = QByteArray(text.out + text.err).simplified();
-        // A hold that was observed this briefly is "Possibly blocking" on a card, but piped headers name only the kind.
+        // A hold that was observed this briefly is "Possibly blocking", but a piped diagnosis names only the kind.
         for (const char* expected : { "blocking", "billing-worker-1" })
             QVERIFY2(all.toLower().contains(expected), QByteArray(command + QByteArray(": ") + all).constData());
         static const QRegularExpression alive(QStringLiteral("[Aa]live[;:.)]"));

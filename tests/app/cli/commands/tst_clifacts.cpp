@@ -49,10 +49,10 @@ void CliFactsTest::diagnoseShowAndThePreviewAgree()
     QVERIFY2(diagnosis.out.contains(QByteArray("   Stored    " + stored)), diagnosis.out.constData());
     QVERIFY(!diagnosis.out.contains(ContendedLock::token) && !diagnosis.err.contains("Holder"));
     const CliResult shown = runForFacts(fixture, "show lock:export");
-    QVERIFY2(shown.out.contains(QByteArray("stored       " + stored)), shown.out.constData());
-    QVERIFY(shown.out.contains(QByteArray(QByteArray("token        ") + ContendedLock::token)));
+    QVERIFY2(shown.out.contains("  Stored       string, 32 bytes\n"), shown.out.constData());
+    QVERIFY(shown.out.contains(QByteArray(QByteArray("  Token        ") + ContendedLock::token)));
     const CliResult preview = runForFacts(fixture, "force-release lock:export --any-token --dry-run");
-    QVERIFY2(preview.out.contains(QByteArray("  Stored: " + stored)), preview.out.constData());
+    QVERIFY2(preview.out.contains("  Stored       string, 32 bytes\n"), preview.out.constData());
 
     const QJsonObject ofDiagnose = diagnosedSheet(fixture, "lock:export");
     const QJsonObject document = runForFacts(fixture, "show lock:export --json").json();
@@ -91,12 +91,13 @@ void CliFactsTest::showHasASheetWhateverTheKeyIs()
     fixture.client.run({ "RPUSH", "orders:7", "first-order", "second-order" });
     const CliResult list = runForFacts(fixture, "show orders:7");
     QCOMPARE(list.status, 0);
-    QVERIFY2(
-        list.out.contains("stored       list, 2 elements, no TTL; not recognized as a lock"), list.out.constData());
+    QVERIFY2(list.out.startsWith("Not recognized as a lock  orders:7\n")
+            && list.out.contains("Stored       list, 2 elements\n"),
+        list.out.constData());
 
     const CliResult text = runForFacts(fixture, "show lock:free");
     QCOMPARE(text.status, 1);
-    QVERIFY2(text.out.contains("stored       no such key\nendings      unknown"), text.out.constData());
+    QVERIFY2(text.out.startsWith("Free  lock:free\n") && !text.out.contains("Endings"), text.out.constData());
     QVERIFY2(text.err.startsWith("lockscope-cli: "), text.err.constData());
 
     const CliResult json = runForFacts(fixture, "show lock:free --json");
@@ -118,7 +119,7 @@ void CliFactsTest::showHasThePastThatARecorderSaw()
 
     cli.ask({ "DEL", "lock:export" });
     QTRY_VERIFY2_WITH_TIMEOUT(show().contains("released after at least"), show().constData(), 30'000);
-    QVERIFY2(show().contains("clients      earlier holders: web-1"), show().constData());
+    QVERIFY2(show().contains("Clients      earlier holders: web-1"), show().constData());
 
     cli.ask({ "SET", "lock:export", ContendedLock::token, "EX", "600" });
     const QJsonObject held = cli.run({ u"show"_s, u"lock:export"_s, u"--json"_s }).json();

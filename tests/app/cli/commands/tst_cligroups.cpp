@@ -166,9 +166,9 @@ void CliGroupsTest::showAgreesWithTheList()
     // As long as the first of them keeps it.
     QVERIFY(std::abs(shown[QStringLiteral("ttl_ms")].toInt() - listed[QStringLiteral("ttl_ms")].toInt()) < 9000);
     const QByteArray words = run(group.mid(1) + QStringList { QStringLiteral("show"), QStringLiteral("lock:a") }).out;
-    QVERIFY2(words.contains(QByteArray("state        " + text)), words.constData());
+    QVERIFY2(words.contains(QByteArray("State        " + text)), words.constData());
     for (int i = 0; i < 3; ++i) {
-        const QByteArray node = "vote         " + fixture.server(i).socketPath().toUtf8() + ": ";
+        const QByteArray node = "Vote         " + fixture.server(i).socketPath().toUtf8() + ": ";
         const QByteArray vote = i == down ? QByteArray()
             : tokens.at(i).isEmpty()      ? QByteArray("nothing\n")
                                           : QByteArray(tokens.at(i) + ", ");

@@ -228,7 +228,7 @@ void CliListTest::suspectsComeRankedWithEvidence()
     QVERIFY(lock.value(QLatin1StringView("renewal_period_ms")).isNull());
     const CliResult text = run(QStringLiteral("list --stuck"));
     QCOMPARE(text.status, 0);
-    QVERIFY2(text.out.contains("lock:forever") && text.out.contains("no_ttl: "), text.out.constData());
+    QVERIFY2(text.out.contains("lock:forever") && text.out.contains("TTL: none"), text.out.constData());
     QVERIFY(!text.out.contains("lock:a"));
     QVERIFY2(text.err.contains("--duration"), text.err.constData());
     QCOMPARE(run(QStringLiteral("watch --stuck")).status, 2);
@@ -262,7 +262,7 @@ void CliListTest::showTellsOneLock()
     QVERIFY(json.json().value(QLatin1StringView("ttl_ms")).toInt() > 30000);
     const CliResult text = run(QStringLiteral("show lock:forever"));
     QVERIFY2(text.out.contains("worker-7:2231:1763841600123"), text.out.constData());
-    QVERIFY2(statesFacts(text.out, { "remaining", "no TTL", "never" }), text.out.constData());
+    QVERIFY2(statesFacts(text.out, { "TTL", "none", "never expires" }), text.out.constData());
     QCOMPARE(run(QStringLiteral("show lock:hash --json")).json().value(QLatin1StringView("type")).toString(),
         QStringLiteral("hash"));
 }

@@ -178,7 +178,7 @@ void CliTraceTest::advisesNoMarkForARememberedKey()
     const QByteArray release = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
     const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
     TracedApplication worker(fixture.server->port());
-    const auto process = fixture.cli.start(words("trace --yes --force --duration 3s"));
+    const auto process = fixture.cli.start(words("trace --yes --force --verbose --duration 3s"));
     const CliResult result = finishWhile(*process, [&] {
         worker.run({ "SET", "wallet:7", token, "NX", "EX", "7200" });
         worker.run({ "EVAL", release, "1", "wallet:7", token });
@@ -196,7 +196,7 @@ void CliTraceTest::foldsTheFreeLocksOfAGroup()
     for (const char* key : { "lock:import:1", "lock:import:2" })
         fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
     TracedApplication worker(fixture.server->port());
-    const auto process = fixture.cli.start(words("trace --yes --force --duration 2s"));
+    const auto process = fixture.cli.start(words("trace --yes --force --verbose --duration 2s"));
     int order = 0;
     const CliResult result = finishWhile(*process, [&] {
         const QByteArray key = "lock:order:" + QByteArray::number(++order);

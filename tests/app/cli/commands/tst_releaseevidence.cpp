@@ -266,10 +266,10 @@ void ReleaseEvidenceTest::partlyReadWaitersAreUnknown()
 {
     m_cli->ask({ "HSET", "lock:a", "0b6f5c1e-8d47-4a39-b2c5-71e9d3a4f608:1", "1" });
     const QByteArray preview = "force-release lock:a --any-token --dry-run";
-    QVERIFY(run(preview).out.contains("Waiting: none seen"));
+    QVERIFY(run(preview).out.contains("Waiters      none seen"));
 
     deny("-pubsub");
-    QVERIFY(run(preview).out.contains("Waiting: unknown"));
+    QVERIFY(run(preview).out.contains("Waiters      unknown"));
     QVERIFY(run("show lock:a --json").out.contains(R"("waiters":null)"));
 }
 
