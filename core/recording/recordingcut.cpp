@@ -58,7 +58,7 @@ public:
         : m_hidden(hidden)
     {
     }
-    void readFrom(const EntryReader& reader) { m_reader = &reader; }
+    void readFrom(EntryReader& reader) { m_reader = &reader; }
     [[nodiscard]] TokenPrint printOf(const PublicToken& token) override
     {
         const TokenPrint print = printShownAs(token.bytes()).value_or(0);
@@ -79,7 +79,7 @@ public:
 
 private:
     HiddenNames* m_hidden;
-    const EntryReader* m_reader = nullptr;
+    EntryReader* m_reader = nullptr;
 };
 
 /// Copies the wanted entries, segment by segment. A segment that began before the wanted time starts with the locks

@@ -114,6 +114,16 @@ RecordedShare readRecordedShare(ByteUnpacker& in)
     return share;
 }
 
+/// A slot can have a new key for every hold, so the buffer of the previous key is used again if nobody shares it.
+QByteArray copiedInto(QByteArray buffer, QByteArrayView bytes)
+{
+    if (!buffer.isDetached() || buffer.capacity() < bytes.size())
+        return bytes.toByteArray();
+    buffer.resize(bytes.size());
+    std::copy(bytes.begin(), bytes.end(), buffer.data());
+    return buffer;
+}
+
 qint64 msBetween(SteadyTime from, SteadyTime to) { return std::chrono::duration_cast<Milliseconds>(to - from).count(); }
 
 quint8 natureOf(const LockRecord& record)
@@ -617,8 +627,6 @@ void EntryWriter::damage() { begin(DamageTag); }
 
 void EntryWriter::stateEnds() { begin(StateEndsTag); }
 
-const RecordedHolder* EntryReader::holderOf(TokenPrint token) const { return m_holders.find(token); }
-
 bool EntryReader::read(QByteArrayView entries, qint64 untilMs)
 {
     ByteUnpacker in(entries);
@@ -692,7 +700,7 @@ bool EntryReader::readDescription(quint8 tag, ByteUnpacker& in)
 {
     if (tag == PrefixTag) {
         const TokenPrint token = in.four();
-        m_holders[token].tokenPrefix = in.bytes().left(longestTokenPrefix);
+        m_holders.addPrefix(token, in.view());
         return true;
     }
     if (tag == DamageTag) {
@@ -737,8 +745,9 @@ bool EntryReader::readName(ByteUnpacker& in)
     if (tenant == Tenant::Unwanted)
         return true;
     if (!isSame) {
-        name.key.detach();
-        m_slots.at(quint32(slot)).name = std::move(name);
+        RecordedName& kept = m_slots.at(quint32(slot)).name;
+        name.key = copiedInto(std::move(kept.key), key);
+        kept = std::move(name);
     }
     m_receiver.onName(quint32(slot), isSame);
     return true;
@@ -754,32 +763,10 @@ void EntryReader::readHolder(ByteUnpacker& in)
         return;
     }
 
-    RecordedHolder& holder = m_holders[token];
-    holder.fence = fence > 0 ? std::optional(qint64(fence - 1)) : std::nullopt;
-    holder.owner = readOwner(in);
-}
-
-/// A process has a new token for each hold, so its tokens share one list of hints.
-QList<OwnerHint> EntryReader::readOwner(ByteUnpacker& in)
-{
-    constexpr qsizetype mostSharedOwners = 4096;
     const QByteArrayView rest = in.rest();
     for (qsizetype texts = 2 * in.count(2); texts > 0; --texts)
         in.view();
-    const QByteArrayView encoded = rest.chopped(in.left());
-    const auto known = m_owners.constFind(QByteArray::fromRawData(encoded.data(), encoded.size()));
-    if (known != m_owners.constEnd())
-        return *known;
-
-    QList<OwnerHint> owner;
-    ByteUnpacker hints(encoded);
-    for (qsizetype count = hints.count(2); count > 0; --count) {
-        const QByteArray name = hints.bytes();
-        owner.append({ name, QString::fromUtf8(hints.bytes()) });
-    }
-    if (m_owners.size() < mostSharedOwners)
-        m_owners.insert(encoded.toByteArray(), owner);
-    return owner;
+    m_holders.addOwner(token, fence, rest.chopped(in.left()));
 }
 
 /// Inlined, because returning the optional through memory took a seventh of the time of a search.

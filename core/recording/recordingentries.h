@@ -8,7 +8,7 @@
 #include "recording/recordedlock.h"
 #include "recording/recordedreplication.h"
 #include "recording/recordedscope.h"
-#include "recording/tokenmap.h"
+#include "recording/segmentholders.h"
 
 #include <QHash>
 #include <QSet>
@@ -135,8 +135,8 @@ public:
     [[nodiscard]] qint64 nowMs() const { return m_nowMs; }
     [[nodiscard]] const RecordedName& nameOf(quint32 slot) { return m_slots.at(slot).name; }
     [[nodiscard]] const RecordedLock& lockIn(quint32 slot) { return m_slots.at(slot).lock; }
-    /// Null where its token tells nothing.
-    [[nodiscard]] const RecordedHolder* holderOf(TokenPrint token) const;
+    /// Null where its token tells nothing. The pointer is valid until the next call.
+    [[nodiscard]] const RecordedHolder* holderOf(TokenPrint token) { return m_holders.find(token); }
     [[nodiscard]] bool knowsHolders() const { return !m_holders.isEmpty(); }
     /// `visitor(slot, name, lock)` for all that are live.
     template <typename Visitor> void eachLive(const Visitor& visitor)
@@ -158,7 +158,6 @@ private:
     [[nodiscard]] Tenant* tenantOf(quint64 slot); ///< null: none
     [[nodiscard]] bool readName(ByteUnpacker& in);
     void readHolder(ByteUnpacker& in);
-    [[nodiscard]] QList<OwnerHint> readOwner(ByteUnpacker& in);
     [[nodiscard]] bool readDescription(quint8 tag, ByteUnpacker& in);
     [[nodiscard]] bool readLock(ByteUnpacker& in);
     void readFields(ByteUnpacker& in, RecordedLock& lock, quint64 fields);
@@ -173,8 +172,7 @@ private:
     bool m_isPast = false;
     quint64 m_length = 0; // for the next event, as encoded; 0: none
     std::vector<QByteArray> m_texts;
-    TokenMap<RecordedHolder> m_holders;
-    QHash<QByteArray, QList<OwnerHint>> m_owners; // by their encoding
+    SegmentHolders m_holders;
     SlotTable<Tenant> m_tenants; // small, so that what is skipped costs no look at the rest
     SlotTable<Slot> m_slots; // of those that are wanted
     RecordedLock m_unwanted; // takes what nobody wants to know

@@ -17,7 +17,7 @@ public:
 
     /// Runs through the recording; answers until when something is known.
     qint64 run(Recording& recording, qint64 untilMs);
-    /// What is known of the holder of a token, during a step; null: nothing.
+    /// What is known of the holder of a token, during a step and until the next call; null: nothing.
     [[nodiscard]] const RecordedHolder* holderOf(const QByteArray& token) const;
 
     void onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs) override;
