@@ -105,6 +105,8 @@ public:
         if (m_places.recorder)
             readRecorder(*m_places.recorder);
         readLocalRecording(local);
+        if (m_skippedGroups)
+            readPredecessors(*m_skippedGroups);
         std::ranges::sort(m_contents.memory.sources);
         return std::move(m_contents);
     }
@@ -136,6 +138,7 @@ private:
     bool readRecording(const Source& source);
     void readHolds(Recording& recording, const Source& source);
     void readGroups(const Source& source);
+    void readPredecessors(const Source& source);
     void addRecordedGaps(const LockHistory& history, const Source& source, bool isExpected);
     void readIncidentsOf(const Source& source, bool isLive);
     void addAlerts(const QList<Notice>& notices);
@@ -148,6 +151,7 @@ private:
     const qint64 m_sinceMs;
     MemoryContents m_contents;
     QStringList m_evidenceOfOriginals; // the files of servers from which the present ones were copied
+    std::optional<Source> m_skippedGroups; // whose groups the query does not need
     bool m_hasGroups = false;
     bool m_hasPredecessor = false;
 };
@@ -280,8 +284,11 @@ bool MemoryReader::readRecording(const Source& source)
     if (span.lastMs - source.offsetMs < m_sinceMs)
         return false;
     addSource(source.kind);
-    if (m_query.extent == RecallExtent::Everything && !std::exchange(m_hasGroups, true))
+    const bool isSourceOfGroups = m_query.extent == RecallExtent::Everything && !std::exchange(m_hasGroups, true);
+    if (isSourceOfGroups && m_query.needsGroups)
         readGroups(source);
+    else if (isSourceOfGroups)
+        m_skippedGroups = source;
     return span.isLive;
 }
 
@@ -344,6 +351,27 @@ void MemoryReader::readGroups(const Source& source)
     const bool isOfOtherServer = !history.periods.empty() && history.periods.back().origin == ServerOrigin::OtherServer;
     const bool isExpected = isShared || (span.wasInterrupted && !isOfOtherServer);
     addRecordedGaps(history, source, isExpected);
+}
+
+/// The failovers in a recording can show that an incident of another server belongs to a predecessor.
+void MemoryReader::readPredecessors(const Source& source)
+{
+    const auto isOfKnownServer
+        = [this](const SourceIncident& one) { return isInherited(m_contents.lineage.originOf(one.incident.servers)); };
+    if (std::ranges::all_of(std::as_const(m_contents.incidents), isOfKnownServer))
+        return;
+    Result<Recording> recording = Recording::open(source.file);
+    if (!recording)
+        return;
+
+    recording->readWhile([limit = QDeadlineTimer(longestGroupsRead)] { return !limit.hasExpired(); });
+    HistoryQuery query;
+    query.key = QByteArray(); // matches no lock, so only the statuses are read
+    query.sinceMs = m_sinceMs + source.offsetMs;
+    query.untilMs = m_untilMs + source.offsetMs;
+    LockHistory history = historyOf(*recording, query);
+    if (!recording->wasEnded())
+        m_contents.lineage = markOrigins(history, m_contents.lineage);
 }
 
 /// `isExpected`: a recorder should be running now.

@@ -24,6 +24,8 @@ struct RecallQuery {
     std::optional<qint64> sinceMs {}; ///< by default, `defaultRecallPeriod` before `observedSinceMs`
     qint64 observedSinceMs = 0; ///< the caller has seen the groups' activity from then on; 0: now
     bool updatesProblemLog = false; ///< the deployment's problem log uses the result from now on
+    /// False omits the activity of the groups, and the gaps in it. Only they require every recorded hold of the period.
+    bool needsGroups = true;
 };
 
 /// The local copy of a shared recorder's files.

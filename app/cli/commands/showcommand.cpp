@@ -113,7 +113,7 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
     const Invocation& invocation = session.invocation();
     const LockPlace place(impact.seen.database, impact.seen.key);
     const std::shared_ptr<const Recall> recall
-        = session.recall({ .extent = RecallQuery::Extent::Everything }, defaultRecallPeriod);
+        = session.recall({ .extent = RecallQuery::Extent::Everything, .needsGroups = false }, defaultRecallPeriod);
     const LockHistory history = recordedHistoryOf(
         recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
 
