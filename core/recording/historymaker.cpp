@@ -130,6 +130,10 @@ void HistoryMaker::fill(LockHistory& history)
 void HistoryMaker::onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs)
 {
     noteOwners();
+    if (m_taker) {
+        shedHolds();
+        shedWaits();
+    }
     m_reader = std::move(reader);
     m_inState = true;
     m_sourceContinues = false;
@@ -584,6 +588,57 @@ template <typename Function> void HistoryMaker::eachOpen(const Function& functio
             function(lock, open);
             open = next;
         }
+    }
+}
+
+void HistoryMaker::shedTo(Taker taker, QSet<TokenPrint> keptTokens)
+{
+    m_taker = std::move(taker);
+    m_keptTokens = std::move(keptTokens);
+}
+
+void HistoryMaker::shedHolds()
+{
+    LargeVector<HeldInterval>& intervals = m_history->intervals;
+    std::vector<quint32> openAt(intervals.size(), none);
+    eachOpen([&](quint32 /*lock*/, quint32 open) { openAt[m_open[open].place] = open; });
+
+    QSet<TokenPrint> keptTokens = m_keptTokens;
+    quint32 kept = 0;
+    for (size_t place = 0; place < intervals.size(); ++place) {
+        const quint32 open = openAt[place];
+        if (open == none && m_taker(intervals[place]))
+            continue;
+        if (open != none)
+            m_open[open].place = kept;
+        keptTokens.insert(open == none ? intervals[place].holder : m_open[open].held.holder);
+        intervals[kept++] = intervals[place];
+    }
+    intervals.resize(kept);
+    m_told = kept;
+    shedOwners(keptTokens);
+}
+
+void HistoryMaker::shedOwners(const QSet<TokenPrint>& keptTokens)
+{
+    const TokenMap<QList<OwnerHint>> owners = std::exchange(m_history->owners, {});
+    const QHash<TokenPrint, QByteArray> prefixes = std::exchange(m_history->tokenPrefixes, {});
+    for (const TokenPrint token : keptTokens) {
+        if (const QList<OwnerHint>* owner = owners.find(token))
+            m_history->owners.insert(token, *owner);
+        if (prefixes.contains(token))
+            m_history->tokenPrefixes.insert(token, prefixes.value(token));
+    }
+}
+
+void HistoryMaker::shedWaits()
+{
+    const std::vector<WaitingInterval> waits = std::exchange(m_history->waits, {});
+    for (Present& present : m_present) {
+        if (present.waiting == none)
+            continue;
+        m_history->waits.push_back(waits[present.waiting]);
+        present.waiting = quint32(m_history->waits.size() - 1);
     }
 }
 

@@ -6,6 +6,8 @@
 #include "recording/masterlog.h"
 #include "recording/positionindex.h"
 
+#include <QSet>
+
 namespace lockscope {
 
 /// Pairs changes into holds. It follows the entries of a recording, or LiveHolds gives it the changes of a watch.
@@ -39,6 +41,12 @@ public:
     }
     /// Adds what that one has found until its finish(). This one is of no use then.
     void append(const HistoryMaker& later);
+
+    /// Returns whether it has taken a hold that has ended, which then leaves the history.
+    using Taker = std::function<bool(const HeldInterval& held)>;
+    /// Offers the ended holds to `taker` after each segment but the last, and drops the ended waits. The history keeps
+    /// the owners only of its remaining holds and of `keptTokens`. Not for append().
+    void shedTo(Taker taker, QSet<TokenPrint> keptTokens);
 
     /// Gets each hold at its start and at its end. `number` is small, and is used again after the end.
     using Listener = std::function<void(quint32 number, const HeldInterval& held)>;
@@ -102,6 +110,9 @@ private:
     [[nodiscard]] quint32 lockNamed(const RecordedName& name);
     [[nodiscard]] quint32 lockIn(quint32 slot) { return m_lockOf.at(slot); }
     void noteOwners();
+    void shedHolds();
+    void shedOwners(const QSet<TokenPrint>& keptTokens);
+    void shedWaits();
     [[nodiscard]] quint32 openOf(quint32 lock, TokenPrint token) const;
     quint32 open(quint32 lock, TokenPrint token, bool isFromKnown, LockMode mode = LockMode::Exclusive);
     void close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss = LossCause::None);
@@ -122,6 +133,8 @@ private:
     const HistoryQuery& m_query;
     std::shared_ptr<EntryReader> m_reader; // null for a watch
     Listener m_listener; // only for a watch
+    Taker m_taker;
+    QSet<TokenPrint> m_keptTokens; // with m_taker
     qint64 m_liveMs = 0;
     SlotTable<quint32> m_lockOf; // by slot; counts where that was named in this segment
     PositionIndex m_locks; // of LockHistory::locks

@@ -42,9 +42,10 @@ LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& interva
     return sums;
 }
 
-LargeVector<HoldStatistics> sumsByLock(const LockHistory& history, const SummedPeriod& always)
+LargeVector<HoldStatistics> sumsByLock(
+    const LockHistory& history, const SummedPeriod& always, LargeVector<HoldStatistics> sums)
 {
-    LargeVector<HoldStatistics> sums(history.locks.size());
+    sums.resize(history.locks.size());
     const LargeVector<HeldInterval>& intervals = history.intervals;
     for (size_t i = 0; i < intervals.size(); ++i) {
         if (i + holdsAhead < intervals.size())
@@ -65,12 +66,13 @@ void nameLoneKeys(LargeVector<HoldStatistics>& sums, const QHash<QByteArray, QBy
 
 } // namespace
 
-LargeVector<HoldStatistics> statisticsOf(const LockHistory& history, HistoryGrouping grouping)
+LargeVector<HoldStatistics> statisticsOf(
+    const LockHistory& history, HistoryGrouping grouping, LargeVector<HoldStatistics> summed)
 {
     const bool isByHolder = grouping == HistoryGrouping::Holder;
     const SummedPeriod always { .keepsLengths = false };
     LargeVector<HoldStatistics> sums
-        = isByHolder ? sumsByPrint(history.intervals, always) : sumsByLock(history, always);
+        = isByHolder ? sumsByPrint(history.intervals, always) : sumsByLock(history, always, std::move(summed));
     QHash<QByteArray, size_t> named;
     QHash<QByteArray, QByteArray> loneKeys; // by group; empty if the group has several
     size_t kept = 0; // the others were added to one of the same name

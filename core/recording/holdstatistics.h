@@ -15,8 +15,9 @@ struct HoldStatistics : HoldSums {
 
     [[nodiscard]] QByteArray shownName() const { return holder == 0 ? name : shownPrint(holder); }
 };
-/// In no order.
-[[nodiscard]] LargeVector<HoldStatistics> statisticsOf(const LockHistory& history, HistoryGrouping grouping);
+/// In no order. `summed` is SummedHistory::sums, if that is where the history comes from.
+[[nodiscard]] LargeVector<HoldStatistics> statisticsOf(
+    const LockHistory& history, HistoryGrouping grouping, LargeVector<HoldStatistics> summed = {});
 /// Their indices, those held longest in all first.
 [[nodiscard]] LargeVector<quint32> longestFirst(const LargeVector<HoldStatistics>& sums);
 

@@ -7,6 +7,7 @@
 #include "base/async/workerpool.h"
 #include "families/model/ownerhints.h"
 #include "recording/historymaker.h"
+#include "recording/historyoutliner.h"
 #include "recording/historytext.h"
 
 #include <QThread>
@@ -135,12 +136,17 @@ bool isShorteningOf(const AuditEntry& entry, qint32 database, const QString& fin
         && entry.database == database && isOfHolder && entry.atMs >= held.fromMs && entry.atMs <= held.untilMs;
 }
 
+bool isHeldInPeriod(const HeldInterval& held, const HistoryQuery& query)
+{
+    return held.untilMs >= query.sinceMs && held.fromMs <= query.untilMs;
+}
+
 LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 {
     const HolderMatcher holders(history, query.holder);
     history.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
     std::erase_if(history.intervals, [&](const HeldInterval& held) {
-        const bool isInTime = held.untilMs >= query.sinceMs && held.fromMs <= query.untilMs;
+        const bool isInTime = isHeldInPeriod(held, query);
         history.unreadHolds += isInTime && held.isUnread ? 1 : 0;
         return !isInTime || !holders.matches(held.holder);
     });
@@ -220,6 +226,55 @@ LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 by
         }
     }
     readOn(recording, range, place, maker);
+    noteUnrecordedEnds(history, recording, asked);
+    return wantedOf(std::move(history), query);
+}
+
+LockHistory outlineOf(Recording& recording, const HistoryQuery& asked)
+{
+    const HistoryQuery query = asked.in(recording);
+    LockHistory history;
+    HistoryMaker maker(query);
+    maker.fill(history);
+    history.troubles = recording.troubles().since(query.sinceMs);
+
+    HistoryOutliner outliner(maker, query);
+    const Recording::Range range { query.sinceMs, query.untilMs };
+    Recording::Place place;
+    recording.visit(range, place, outliner);
+    const std::optional<quint64> unreadHolds = outliner.unreadHolds();
+    if (!unreadHolds) {
+        HistoryQuery ofAnyHolder = asked;
+        ofAnyHolder.holder.clear();
+        return remainingHistoryOf(
+            recording, ofAnyHolder, [](const RecordedName&, const HeldInterval&) { return true; });
+    }
+
+    maker.finish(place.knownUntilMs, recording.continuesAfter(range, place));
+    history.unreadHolds = *unreadHolds;
+    noteUnrecordedEnds(history, recording, asked);
+    return wantedOf(std::move(history), query);
+}
+
+LockHistory remainingHistoryOf(
+    Recording& recording, const HistoryQuery& asked, const HoldTaker& take, const QSet<TokenPrint>& keptTokens)
+{
+    const HistoryQuery query = asked.in(recording);
+    LockHistory history;
+    HistoryMaker maker(query);
+    maker.fill(history);
+    history.troubles = recording.troubles().since(query.sinceMs);
+
+    const auto takeWanted = [&](const HeldInterval& held) {
+        if (!isHeldInPeriod(held, query))
+            return true;
+        const bool isTaken = take(history.locks[held.lock], held);
+        history.unreadHolds += isTaken && held.isUnread ? 1 : 0;
+        return isTaken;
+    };
+    maker.shedTo(takeWanted, keptTokens);
+    Recording::Place place;
+    readOn(recording, { query.sinceMs, query.untilMs }, place, maker);
     noteUnrecordedEnds(history, recording, asked);
     return wantedOf(std::move(history), query);
 }

@@ -9,6 +9,8 @@
 #include "recording/recording.h"
 #include "recording/tokenmap.h"
 
+#include <QSet>
+
 #include <functional>
 #include <limits>
 #include <memory>
@@ -157,6 +159,17 @@ struct HistoryQuery : LockSelection {
 /// Reads it out of a recording; a million events take some tenths of a second: not for the thread of a window. From so
 /// many bytes on, two threads share it; the result is the same.
 [[nodiscard]] LockHistory historyOf(Recording& recording, const HistoryQuery& query, qint64 bytesForTwo = 1 << 20);
+
+/// historyOf() for a caller that needs only the coverage and the periods. The locks, holds, owners, waits and overlaps
+/// are empty or incomplete, so the memory does not grow with the number of holds. Blocks.
+[[nodiscard]] LockHistory outlineOf(Recording& recording, const HistoryQuery& query);
+
+/// Gets a hold that has ended, possibly several times, and returns whether the history can do without it.
+using HoldTaker = std::function<bool(const RecordedName& name, const HeldInterval& held)>;
+/// historyOf() without the holds that `take` accepts while the recording is read, and without complete waits. Owners
+/// are known only for the remaining holds and for `keptTokens`, so HistoryQuery::holder must be empty. Blocks.
+[[nodiscard]] LockHistory remainingHistoryOf(
+    Recording& recording, const HistoryQuery& query, const HoldTaker& take, const QSet<TokenPrint>& keptTokens = {});
 
 /// Passes the changes after `knownUntilMs` to the visitor as one segment, and returns the time at which they end.
 using HistorySequel = std::function<qint64(Recording::Visitor& visitor, qint64 knownUntilMs)>;

@@ -28,10 +28,12 @@
 #include "recording/recordingcut.h"
 #include "recording/restoredholds.h"
 #include "recording/search/recordedstory.h"
+#include "recording/summedhistory.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/recordingjson.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace lockscope::cli {
 
@@ -66,18 +68,20 @@ private:
     QByteArray m_text;
 };
 
-void writeTable(Session& session, const std::vector<HistoryRow>& rows)
+/// Each row is made when it is written, because there may be a million.
+void writeTable(Session& session, const HistoryRow& titles, size_t rows, const std::function<HistoryRow(size_t)>& rowAt)
 {
-    if (rows.size() == 1) // the titles
+    if (rows == 0)
         return;
 
-    TextTable table(std::vector<TextTable::Column>(rows.front().size()),
-        [&session](const QByteArray& piece) { session.write(piece); });
+    TextTable table(
+        std::vector<TextTable::Column>(titles.size()), [&session](const QByteArray& piece) { session.write(piece); });
     table.foldTo(TerminalStyle::of(session.streams().out));
     table.keepShortLastCells();
+    table.add(titles);
     constexpr size_t rowsPerSignalCheck = 1000;
-    for (size_t i = 0; i < rows.size(); ++i) {
-        table.add(rows[i]);
+    for (size_t i = 0; i < rows; ++i) {
+        table.add(rowAt(i));
         if ((i + 1) % rowsPerSignalCheck == 0 && (session.hearsSignal() || session.outputClosed()))
             return;
     }
@@ -143,6 +147,20 @@ HistoryRow compactRowOf(const LockHistory& history, const HeldInterval& held)
         name.isEmpty() ? full.at(3) : displayText(name.toUtf8(), longestHolder), full.at(4) };
 }
 
+HistoryRow statisticsRowOf(const HoldStatistics& sum, HistoryGrouping grouping)
+{
+    const auto timeText = [&sum](qint64 ms) {
+        const HeldBound bound = sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact;
+        return holdAgeText(
+            { .length = Milliseconds(ms), .bound = bound, .isProven = !sum.isUncertain }, recordedLengthText);
+    };
+    const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
+    return { isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
+        QString::number(sum.holds), timeText(sum.heldMs), timeText(sum.longestMs),
+        sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax), QString::number(sum.allExpiries),
+        QString::number(sum.forced), QString::number(sum.lost) };
+}
+
 /// Nobody reads thousands: the first few say what to look at.
 void tellOverlaps(Session& session, const LockHistory& history)
 {
@@ -179,7 +197,8 @@ void noteBlindSpots(Session& session, const Coverage& coverage)
 }
 
 /// States what the answer covers. "Nobody" is said only of a time and of locks that were recorded.
-void noteCoverage(Session& session, const LockHistory& history, const HistoryQuery& query, const Coverage& coverage)
+void noteCoverage(
+    Session& session, const LockHistory& history, bool hasHolds, const HistoryQuery& query, const Coverage& coverage)
 {
     noteBlindSpots(session, coverage);
     if (!history.databases.isEmpty())
@@ -189,14 +208,14 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
             session.note(Cli::tr("nothing was recorded at that time"));
         return;
     }
-    if (history.intervals.empty() && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
+    if (!hasHolds && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
         return session.note(
             Cli::tr("the recording shows no locks held between %1 and %2")
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
-    if (history.intervals.empty())
+    if (!hasHolds)
         session.note(Cli::tr("no matching locks were held in the recorded period"));
     const bool mayBePartOfToken = !query.holder.isEmpty() && !isShortNumber(query.holder.toUtf8());
-    if (history.intervals.empty() && mayBePartOfToken && history.tokenPrefixes.isEmpty())
+    if (!hasHolds && mayBePartOfToken && history.tokenPrefixes.isEmpty())
         session.note(Cli::tr(
             "--holder can match part of a token only if the recording was made with the --token-prefix option"));
     session.note(coveredText(history, query.sinceMs));
@@ -278,7 +297,10 @@ private:
     [[nodiscard]] Result<int> cut(Session& session, Recording& recording, const HistoryQuery& query) const;
     void writeHolds(Session& session, const LockHistory& history) const;
     void tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const;
-    void writeStatistics(Session& session, const LockHistory& history) const;
+    [[nodiscard]] HistoryGrouping grouping() const;
+    void writeStatistics(Session& session, const LockHistory& history, LargeVector<HoldStatistics> summed) const;
+    /// Only what the output needs, for a question without a key, pattern or name.
+    [[nodiscard]] SummedHistory readNeeded(Session& session, Recording& recording, const HistoryQuery& query);
     [[nodiscard]] Result<QList<RecordedIncident>> knownIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] QList<RecordedIncident> withDiagnosed(
         Session& session, QList<RecordedIncident> recorded, const HistoryQuery& query) const;
@@ -286,13 +308,16 @@ private:
     [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeActions(Session& session, const HistoryQuery& query) const;
     void writeWithoutRecording(Session& session, HistoryQuery query) const;
-    void noteForced(Session& session, LockHistory& history) const;
+    void noteForced(Session& session, LockHistory& history);
+    /// A shared recorder is asked only once.
+    [[nodiscard]] const QList<Announcement>& announced(Session& session);
     /// The recording beside which the announcements are, and with --incidents the incidents.
     [[nodiscard]] QString recordingFile(Session& session) const;
 
     QString m_file;
     QString m_opened; // the recording that is read
     ServerLineage m_lineage;
+    std::optional<QList<Announcement>> m_announced;
     QString m_out;
     QString m_holder;
     std::optional<QString> m_name;
@@ -356,7 +381,7 @@ Result<int> HistoryCommand::cut(Session& session, Recording& recording, const Hi
     if (const Status written = cutRecording(recording, { query, m_hidesNames }, m_out); !written)
         return fail(written.error());
     session.note(Cli::tr("written to %1").arg(m_out));
-    session.noteCoverage(coverageOf(historyOf(recording, query), query));
+    session.noteCoverage(coverageOf(outlineOf(recording, query), query));
     return 0;
 }
 
@@ -370,7 +395,14 @@ QString HistoryCommand::recordingFile(Session& session) const
     return invocation().typed.recorder ? existingRecording(invocation().deployment.specs) : m_opened;
 }
 
-void HistoryCommand::noteForced(Session& session, LockHistory& history) const
+const QList<Announcement>& HistoryCommand::announced(Session& session)
+{
+    if (!m_announced)
+        m_announced = announcementsBeside(recordingFile(session));
+    return *m_announced;
+}
+
+void HistoryCommand::noteForced(Session& session, LockHistory& history)
 {
     AuditQuery query;
     query.action = QString::fromLatin1(auditaction::forceRelease);
@@ -386,7 +418,7 @@ void HistoryCommand::noteForced(Session& session, LockHistory& history) const
     query.action = QString::fromLatin1(auditaction::shorten);
     noteForcedEnds(history, book.entriesNow(query).value_or(QList<AuditEntry>()));
 
-    const QList<Announcement> announcements = announcementsBeside(recordingFile(session));
+    const QList<Announcement>& announcements = announced(session);
     noteAnnouncedEnds(history, announcements);
     noteAnnouncedRestores(history, announcements);
 }
@@ -403,13 +435,13 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
         }
         return;
     }
-    std::vector<HistoryRow> rows { { Cli::tr("FROM"), Cli::tr("HELD"), Cli::tr("KEY"), Cli::tr("HOLDER"),
-        Cli::tr("ENDED"), Cli::tr("RENEWALS"), Cli::tr("WAITERS") } };
     const bool isCompact = needsCompactTable(TerminalStyle::of(session.streams().out)) && !invocation().verbose;
-    for (const HeldInterval& held : history.intervals)
-        rows.push_back(isCompact ? compactRowOf(history, held) : rowOf(history, held));
-    rows.front().resize(rows.back().size());
-    writeTable(session, rows);
+    HistoryRow titles { Cli::tr("FROM"), Cli::tr("HELD"), Cli::tr("KEY"), Cli::tr("HOLDER"), Cli::tr("ENDED") };
+    if (!isCompact)
+        titles.insert(titles.end(), { Cli::tr("RENEWALS"), Cli::tr("WAITERS") });
+    writeTable(session, titles, history.intervals.size(), [&](size_t row) {
+        return isCompact ? compactRowOf(history, history.intervals[row]) : rowOf(history, history.intervals[row]);
+    });
 }
 
 Result<QList<RecordedIncident>> HistoryCommand::knownIncidents(Session& session, const HistoryQuery& query) const
@@ -457,33 +489,31 @@ void HistoryCommand::tellStory(Session& session, const LockHistory& history, con
         session.writeLine(doubleRun);
 }
 
-void HistoryCommand::writeStatistics(Session& session, const LockHistory& history) const
+HistoryGrouping HistoryCommand::grouping() const
 {
-    const HistoryGrouping grouping = m_by == QLatin1StringView("lock") ? HistoryGrouping::Lock
-        : m_by == QLatin1StringView("holder")                          ? HistoryGrouping::Holder
-        : m_by == QLatin1StringView("group")                           ? HistoryGrouping::Group
-                                                                       : HistoryGrouping::Prefix;
-    std::vector<HistoryRow> rows { { Cli::tr("NAME"), Cli::tr("HOLDS"), Cli::tr("IN ALL"), Cli::tr("LONGEST"),
-        Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE"), Cli::tr("LOST") } };
+    return m_by == QLatin1StringView("lock")  ? HistoryGrouping::Lock
+        : m_by == QLatin1StringView("holder") ? HistoryGrouping::Holder
+        : m_by == QLatin1StringView("group")  ? HistoryGrouping::Group
+                                              : HistoryGrouping::Prefix;
+}
+
+void HistoryCommand::writeStatistics(
+    Session& session, const LockHistory& history, LargeVector<HoldStatistics> summed) const
+{
+    const HistoryGrouping by = grouping();
+    const LargeVector<HoldStatistics> sums = statisticsOf(history, by, std::move(summed));
+    const LargeVector<quint32> order = longestFirst(sums);
     Lines lines(session);
-    const LargeVector<HoldStatistics> sums = statisticsOf(history, grouping);
-    for (const quint32 index : longestFirst(sums)) {
-        const HoldStatistics& sum = sums[index];
-        if (invocation().json && !lines.write(statisticsToJson(sum)))
-            return;
-        const auto timeText = [&sum](qint64 ms) {
-            const HeldBound bound = sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact;
-            return holdAgeText(
-                { .length = Milliseconds(ms), .bound = bound, .isProven = !sum.isUncertain }, recordedLengthText);
-        };
-        const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
-        if (!invocation().json)
-            rows.push_back({ isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
-                QString::number(sum.holds), timeText(sum.heldMs), timeText(sum.longestMs),
-                sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
-                QString::number(sum.allExpiries), QString::number(sum.forced), QString::number(sum.lost) });
+    if (invocation().json) {
+        for (const quint32 index : order) {
+            if (!lines.write(statisticsToJson(sums[index])))
+                return;
+        }
+    } else {
+        const HistoryRow titles { Cli::tr("NAME"), Cli::tr("HOLDS"), Cli::tr("IN ALL"), Cli::tr("LONGEST"),
+            Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE"), Cli::tr("LOST") };
+        writeTable(session, titles, order.size(), [&](size_t row) { return statisticsRowOf(sums[order[row]], by); });
     }
-    writeTable(session, rows);
 
     if (std::ranges::any_of(sums, &HoldStatistics::isShared))
         session.note(Cli::tr("the figures of semaphores and read locks are minimums: a holder that came and went "
@@ -571,6 +601,25 @@ Result<Recording> HistoryCommand::open(Session& session, HistoryQuery& query)
     return recording;
 }
 
+SummedHistory HistoryCommand::readNeeded(Session& session, Recording& recording, const HistoryQuery& query)
+{
+    if (m_incidents || m_actions)
+        return { outlineOf(recording, query) };
+    if (!m_statistics)
+        return { historyOf(recording, query) };
+
+    // noteForced() reports an audit log that cannot be read.
+    const AuditBook book(invocation().deployment.auditFile);
+    AuditQuery endings;
+    endings.sinceMs = recording.span().firstMs;
+    QList<AuditEntry> audited;
+    for (const char* action : { auditaction::forceRelease, auditaction::shorten }) {
+        endings.action = QString::fromLatin1(action);
+        audited += book.entriesNow(endings).value_or(QList<AuditEntry>());
+    }
+    return summedHistoryOf(recording, query, grouping(), audited, announced(session));
+}
+
 Result<int> HistoryCommand::run(Session& session)
 {
     HistoryQuery query = pastQuery(invocation());
@@ -588,9 +637,11 @@ Result<int> HistoryCommand::run(Session& session)
     const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name);
     if (!m_out.isEmpty() && !asked)
         return cut(session, *recording, query);
-    LockHistory history = asked
-        ? searchHistory(session, *recording, *asked, query, invocation().json || !m_out.isEmpty())
-        : historyOf(*recording, query);
+    SummedHistory read = asked
+        ? SummedHistory { searchHistory(session, *recording, *asked, query, invocation().json || !m_out.isEmpty()) }
+        : readNeeded(session, *recording, query);
+    LockHistory& history = read.history;
+    const bool hasHolds = read.hasHolds();
     if (recording->wasEnded())
         return fail(ErrorKind::Cancelled);
     if (!m_out.isEmpty())
@@ -609,7 +660,7 @@ Result<int> HistoryCommand::run(Session& session)
     if (invocation().json)
         writeCoverage(session, history, coverage);
     if (m_statistics)
-        writeStatistics(session, history);
+        writeStatistics(session, history, std::move(read.sums));
     else
         writeHolds(session, history);
     if (asked && !m_statistics && !invocation().json && m_holder.isEmpty()) {
@@ -622,7 +673,7 @@ Result<int> HistoryCommand::run(Session& session)
         session.note(takeoverText(takeover));
     noteOrigins(session, history);
     tellOverlaps(session, history);
-    noteCoverage(session, history, query, coverage);
+    noteCoverage(session, history, hasHolds, query, coverage);
     return session.exitStatus(0);
 }
 
