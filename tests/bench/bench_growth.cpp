@@ -4,6 +4,7 @@
 // Usage: bench_growth [the larger number of locks]; the audit log has a quarter as many entries.
 #include "audit/auditappender.h"
 #include "bench/benchreport.h"
+#include "bench/commandcost.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
@@ -14,48 +15,14 @@
 #include <array>
 #include <cmath>
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 using namespace lockscope;
 
 namespace {
 
 constexpr int factor = 10;
 
-struct Cost {
-    double seconds = bench::notMeasured; ///< of the processor
-    double mb = bench::notMeasured; ///< resident, at most
-};
-
-/// One run of the command line, its output thrown away.
-Cost run(const QList<QByteArray>& arguments)
-{
-    QList<QByteArray> words { cliPath().toUtf8() };
-    words += arguments;
-    std::vector<char*> argv;
-    for (QByteArray& word : words)
-        argv.push_back(word.data());
-    argv.push_back(nullptr);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-    pid_t child = 0;
-    const bool isStarted = posix_spawn(&child, argv.front(), &files, nullptr, argv.data(), environ) == 0;
-    posix_spawn_file_actions_destroy(&files);
-    int status = 0;
-    rusage usage {};
-    if (!isStarted || wait4(child, &status, 0, &usage) != child || !WIFEXITED(status) || WEXITSTATUS(status) != 0)
-        return {};
-    const auto seconds = [](const timeval& time) { return double(time.tv_sec) + double(time.tv_usec) / 1e6; };
-    return { seconds(usage.ru_utime) + seconds(usage.ru_stime), double(usage.ru_maxrss) / 1024 };
-}
-
 /// `small` and `large` are the same job, the second one ten times the size.
-bool report(const char* name, const Cost& small, const Cost& large, double mostMb)
+bool report(const char* name, const bench::CommandCost& small, const bench::CommandCost& large, double mostMb)
 {
     return bench::report(name,
         { { QStringLiteral("cpu_s"), small.seconds }, { QStringLiteral("cpu_s_at_ten_times"), large.seconds },
@@ -82,10 +49,10 @@ bool benchLists(int locks)
     const QList<QByteArray> asText { "--uri", uri, "--match", "lock:*", "--pace", "full", "--quiet", "list" };
     const QList<QByteArray> asJson = asText + QList<QByteArray> { "--json" };
     fill(client, locks / factor);
-    const std::array<Cost, 2> small { run(asText), run(asJson) };
+    const std::array<bench::CommandCost, 2> small { bench::costOfCommand(asText), bench::costOfCommand(asJson) };
     fill(client, locks);
-    const bool isTextGood = report("list as text", small[0], run(asText), 400);
-    return report("list --json", small[1], run(asJson), 400) && isTextGood;
+    const bool isTextGood = report("list as text", small[0], bench::costOfCommand(asText), 400);
+    return report("list --json", small[1], bench::costOfCommand(asJson), 400) && isTextGood;
 }
 
 bool benchAudit(int entries, const QTemporaryDir& folder)
@@ -109,11 +76,12 @@ bool benchAudit(int entries, const QTemporaryDir& folder)
     };
     if (!append(entries / factor))
         return false;
-    const std::array<Cost, 2> small { run({ "audit" }), run({ "audit", "--json" }) };
+    const std::array<bench::CommandCost, 2> small { bench::costOfCommand({ "audit" }),
+        bench::costOfCommand({ "audit", "--json" }) };
     if (!append(entries - entries / factor))
         return false;
-    const bool isTextGood = report("audit as text", small[0], run({ "audit" }), 100);
-    return report("audit --json", small[1], run({ "audit", "--json" }), 100) && isTextGood;
+    const bool isTextGood = report("audit as text", small[0], bench::costOfCommand({ "audit" }), 100);
+    return report("audit --json", small[1], bench::costOfCommand({ "audit", "--json" }), 100) && isTextGood;
 }
 
 bool benchImport(const QTemporaryDir& folder)
@@ -128,12 +96,12 @@ bool benchImport(const QTemporaryDir& folder)
         const QString path = folder.filePath(QStringLiteral("connections%1.json").arg(count));
         QFile file(path);
         if (!file.open(QIODevice::WriteOnly))
-            return Cost();
+            return bench::CommandCost();
         file.write(QJsonDocument(QJsonObject { { QStringLiteral("connections"), list } }).toJson());
         file.close();
-        return run({ "connections", "--import", path.toUtf8() });
+        return bench::costOfCommand({ "connections", "--import", path.toUtf8() });
     };
-    const Cost small = importOf(connections / factor);
+    const bench::CommandCost small = importOf(connections / factor);
     return report("connections --import", small, importOf(connections), 100);
 }
 
