@@ -53,11 +53,11 @@ tests=(ctest --preset "$preset" --parallel 8)
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.
     build_preset "$root" "$preset" --target build.ninja "${quiet[@]}"
-    # Each test has a target of its name.
+    # Each test has a target of its name, which also builds its parts.
     targets=()
     while read -r name; do
         targets+=("$name")
-    done < <("${tests[@]}" "${options[@]}" -N 2>/dev/null | sed -n 's/^ *Test *#[0-9]*: \([a-z_0-9]*\)$/\1/p')
+    done < <("${tests[@]}" "${options[@]}" -N 2>/dev/null | sed -n 's/_part[0-9]*$//; s/^ *Test *#[0-9]*: \([a-z_0-9]*\)$/\1/p')
     if ((${#targets[@]} > 0)); then
         say "building the selected tests (build/$preset)"
         build_preset "$root" "$preset" --target "${targets[@]}" "${quiet[@]}"
@@ -73,19 +73,25 @@ fi
 
 # Tests mostly wait: while those of one group do, the next group is compiled. First the one that is soon compiled and takes long.
 # The second build takes everything but the window's tests, so that small batches keep all cores busy until it ends.
-say "building and running the tests, one group after the other (build/$preset)"
-status=0 tested=0
-while read -r group; do
-    say "running the tests of $group"
-    "${tests[@]}" --label-regex "$group" --label-exclude alone "${options[@]}" </dev/null || status=$?
-    tested=$((tested + 1))
+say "building and running the tests (build/$preset)"
+status=0 built=0
+while read -r groups; do
+    built=$((built + 1))
+    # Each run ends with idle slots, so the groups that need no compiling share one.
+    while read -r -t 15 next; do
+        groups+="|$next" built=$((built + 1))
+    done
+    jobs=8
+    ((built < 3)) || jobs=12 # the compiler has finished
+    say "running the tests of $groups"
+    "${tests[@]}" --parallel "$jobs" --label-regex "$groups" --label-exclude alone "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
         build_preset "$root" "$preset" --target lockscope tests_of_{core,architecture,docs,fuzz,integration} "${quiet[@]}" >&2 && echo core &&
         build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
-((tested == 3)) || exit 1 # the compiler has said why
+((built == 3)) || exit 1 # the compiler has said why
 say "running the tests that load the machine most"
 "${tests[@]}" --parallel 12 --label-regex alone "${options[@]}" || status=$?
 exit "$status"

@@ -80,6 +80,37 @@ if(LINUX AND NOT LOCKSCOPE_CONDA_ENVIRONMENT)
     file(CREATE_LINK /usr/bin/python3 "${test_tools}/python3" SYMBOLIC) # a search of the PATH skips a dangling link
 endif()
 
+# The name, the number of parts, what is distributed among them, and the cost of a part: roughly its seconds on a busy machine.
+include("${PROJECT_SOURCE_DIR}/cmake/LockscopeLongTests.cmake")
+lockscope_long_test(tst_clistressverdicts 12 rows 65)
+lockscope_long_test(tst_clistressprogram 4 rows 60)
+lockscope_long_test(tst_programlimits 3 functions 60)
+lockscope_long_test(tst_soundlocks 3 functions 90)
+lockscope_long_test(tst_fixedttl 3 rows 60)
+lockscope_long_test(tst_lockmistakes 3 rows 60)
+lockscope_long_test(tst_rarelockmistakes 3 rows 60)
+lockscope_long_test(tst_quorumchecks 2 functions 115)
+lockscope_long_test(tst_strategychecks 3 rows 50)
+lockscope_long_test(tst_labguide 2 rows 60)
+lockscope_long_test(tst_scenarios 3 functions 60)
+lockscope_long_test(tst_clibetween 3 rows 45)
+lockscope_long_test(tst_clikube 2 functions 65)
+lockscope_long_test(tst_clicoverage 2 rows 60)
+lockscope_long_test(tst_clideployments 2 functions 55)
+lockscope_long_test(tst_clidiagnose 2 functions 55)
+lockscope_long_test(tst_clisentinel 2 functions 50)
+if(LOCKSCOPE_GUI)
+    lockscope_long_test(tst_problempanel 1 functions 260) # its functions follow one incident
+    lockscope_long_test(tst_stillwindow 1 functions 220) # initTestCase() does the work
+    lockscope_long_test(tst_tracepanel 4 functions 70)
+    lockscope_long_test(tst_windowcard 4 functions 55)
+    lockscope_long_test(tst_storypage 1 functions 150) # one function sets the theme for the later ones
+    lockscope_long_test(tst_answerline 3 functions 45)
+    lockscope_long_test(tst_clientspage 2 functions 60)
+    lockscope_long_test(tst_windowfacts 2 functions 55)
+    lockscope_long_test(tst_labchecks 2 functions 60)
+endif()
+
 # A program of one test, or of several: it then runs the one by whose name it is called.
 function(lockscope_add_tests program label sources)
     set(compiled ${sources})
@@ -135,7 +166,11 @@ function(lockscope_add_tests program label sources)
                 COMMAND "${CMAKE_COMMAND}" -E create_hardlink ${program} ${name} WORKING_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
             add_custom_target(${name} DEPENDS ${program})
         endif()
-        add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}")
+        if(name IN_LIST long_tests)
+            add_test(NAME ${name} COMMAND "${CMAKE_COMMAND}" -E true)
+        else()
+            add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}")
+        endif()
         set_tests_properties(${name} PROPERTIES
             LABELS "${label}" TIMEOUT 300 ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}"
             ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;TERM=xterm;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
@@ -238,10 +273,11 @@ set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst
     tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks
     APPEND PROPERTY LABELS versioned)
 # The longest first, also where ctest has not yet seen how long they take.
-set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
-    tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults
-    tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver
-    tst_announcements tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_strategychecks PROPERTIES COST 30)
+set_tests_properties(tst_stresstopologies tst_overload tst_problemalerts tst_verdictinvariants tst_writefaults tst_causes
+    PROPERTIES COST 90)
+set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_stressrun tst_outages tst_cliillserver
+    tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_sharing tst_pollwatch tst_sharedserver
+    tst_announcements PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts
@@ -260,8 +296,8 @@ if(LOCKSCOPE_SHARED) # the shared libraries are not installed
 endif()
 
 if(LOCKSCOPE_GUI)
-    set_tests_properties(tst_program tst_auditwindow tst_windowalerts tst_problempanel tst_livepages tst_shellwindow
-        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepanel tst_tracedproblems tst_states tst_monitor tst_tabs
+    set_tests_properties(tst_program tst_auditwindow tst_windowalerts tst_livepages tst_shellwindow
+        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracedproblems tst_states tst_monitor tst_tabs
         PROPERTIES COST 30)
     set_property(TEST tst_labchecks PROPERTY TIMEOUT 900)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.
@@ -273,6 +309,8 @@ if(LOCKSCOPE_GUI)
         add_dependencies(${name} lockscope_typist)
     endforeach()
 endif()
+
+lockscope_add_test_parts()
 
 # cmake --build --preset dev --target update_families, after what a lock family says of itself has changed.
 add_custom_target(update_families COMMAND "${CMAKE_CURRENT_BINARY_DIR}/tst_familytable" --update VERBATIM)

@@ -168,6 +168,8 @@ private Q_SLOTS:
     void bothProgramsAreInstalledWithoutRoot();
     void oneBuildRunsAtATime();
     void namedTestsBuildOnlyThemselves();
+    void builtGroupsShareOneRun();
+    void thePartsOfATestRunEverythingOnce();
     void onlyTheLibrarySuiteNeedsToolchains();
     void theManifestsSecretHasNoNewline();
     void theScriptsAvoidNewerShellFeatures();
@@ -482,7 +484,7 @@ void ScriptsTest::namedTestsBuildOnlyThemselves()
     const StubSystem system("installed-debian");
     system.stub("ctest", R"(case $* in
         *other*) exit 8 ;;
-        *-N) printf 'Test project x\n  Test   #7: tst_one\n  Test #130: tst_two\n  Test #131: tst_off (Disabled)\n' ;;
+        *-N) printf 'Test project x\n  Test   #7: tst_one\n  Test #130: tst_two_part1\n  Test #131: tst_off (Disabled)\n' ;;
         *) exit 3 ;;
         esac)");
     for (const auto& [line, preset] :
@@ -500,6 +502,52 @@ void ScriptsTest::namedTestsBuildOnlyThemselves()
     system.stub("cmake", "case $* in *tst_one*) exit 1 ;; esac");
     const ScriptResult broken = system.run("test.sh -R name");
     QVERIFY(broken.status == 1 && !broken.calls.endsWith("-R name\n"));
+}
+
+void ScriptsTest::builtGroupsShareOneRun()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    const StubSystem system("installed-debian");
+    const ScriptResult result = system.run("test.sh");
+    QCOMPARE(result.status, 0);
+    QVERIFY2(
+        result.calls.contains("--label-regex app|core|ui|architecture|docs|fuzz|integration --label-exclude alone"),
+        result.calls.constData());
+    QCOMPARE(result.calls.count("ctest --preset"), 2);
+
+    system.stub("ctest", "case $* in *--label-exclude*) exit 8 ;; esac");
+    QCOMPARE(system.run("test.sh").status, 8);
+
+    // The groups that were built are still tested.
+    system.stub("cmake", "case $* in *tests_of_core*) exit 1 ;; esac");
+    const ScriptResult broken = system.run("test.sh");
+    QVERIFY2(broken.status == 1 && broken.calls.contains("--label-regex app --"), broken.calls.constData());
+}
+
+void ScriptsTest::thePartsOfATestRunEverythingOnce()
+{
+    SKIP_WITHOUT(u"python3"_s);
+    const StubSystem system("conda");
+    system.stub("program", R"sh(case $1 in
+        -functions) printf '%s()\n' plain rows twins ;;
+        -datatags) printf 'Test %s\n' plain 'rows a b' 'rows c:d' 'rows e' 'twins x' 'twins x' ;;
+        *) printf '%s,' "$@"; exit 3 ;;
+        esac)sh");
+    const auto runPart = [&system](const QString& arguments) {
+        QProcess process;
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SYSTEM"_s, system.path({}));
+        process.setProcessEnvironment(environment);
+        process.start(u"python3"_s,
+            QStringList { sourceDir("/tests/support/runpart.py"), system.path("bin/program") } + arguments.split(u' '));
+        process.waitForFinished(60'000);
+        return QByteArray(process.readAllStandardOutput() + QByteArray::number(process.exitCode()));
+    };
+
+    QCOMPARE(runPart(u"rows 1 2"_s), "plain,rows:c:d,twins,3"_ba);
+    QCOMPARE(runPart(u"rows 2 2"_s), "rows:a b,rows:e,3"_ba);
+    QCOMPARE(runPart(u"functions 2 2"_s), "rows,3"_ba);
+    QCOMPARE(runPart(u"functions 4 4"_s), "1"_ba); // without arguments, the program would run everything again
 }
 
 void ScriptsTest::oneBuildRunsAtATime()

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""runpart.py PROGRAM functions|rows PART PARTS: runs every PARTS-th function or data row of a Qt test program.
+
+PART counts from 1. The program itself lists what it has, so the parts together run everything exactly once.
+"""
+import os
+import signal
+import subprocess
+import sys
+
+
+def listing(program: str, option: str) -> list[str]:
+    output = subprocess.check_output([program, option])
+    return [os.fsdecode(line) for line in output.split(b"\n") if line]
+
+
+def cases_of(functions: list[str], tag_lines: list[str]) -> list[str]:
+    """The arguments that select each row. `tag_lines` have the form `Class function tag`."""
+    tags: dict[str, list[str]] = {function: [] for function in functions}
+    for line in tag_lines:
+        _, function, *tag = line.split(" ", 2)
+        tags[function] += tag
+
+    cases = []
+    for function, names in tags.items():
+        # Qt runs only the first row with a given tag, and its versions differ in how they select a global row.
+        is_divisible = names and len(set(names)) == len(names) and all(n and "__global__" not in n for n in names)
+        cases += [f"{function}:{name}" for name in names] if is_divisible else [function]
+    return cases
+
+
+def main(program: str, unit: str, part: str, parts: str) -> None:
+    functions = [line.removesuffix("()") for line in listing(program, "-functions")]
+    cases = cases_of(functions, listing(program, "-datatags") if unit == "rows" else [])
+    chosen = cases[int(part) - 1::int(parts)]
+    if not chosen:
+        sys.exit(f"{program} has only {len(cases)} {unit}; give it fewer parts in tests/CMakeLists.txt")
+
+    # Python ignores these signals, and the test and its children would inherit that.
+    for number in (signal.SIGPIPE, signal.SIGXFSZ):
+        signal.signal(number, signal.SIG_DFL)
+    os.execv(program, [program, *chosen])
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
