@@ -8,6 +8,7 @@
 #include "base/text/translations.h"
 #include "base/version.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "common/style/defaultfont.h"
 #include "common/style/icons.h"
@@ -153,7 +154,7 @@ void suspendProcess(const ShellWindow& shell)
     };
     for (const DeploymentTab* tab : shell.tabs()) {
         ++*pending;
-        tab->findChild<TraceFlow*>()->suspend(disconnected);
+        tab->session().trace().flow().suspend(disconnected);
     }
     disconnected();
 }
@@ -173,7 +174,7 @@ void suspendProcess(const ShellWindow& shell)
             QCoreApplication::sendPostedEvents(nullptr, type);
     }
     for (const DeploymentTab* tab : tabs) {
-        if (Deployment* deployment = tab->findChild<Session*>()->deployment())
+        if (Deployment* deployment = tab->deployment())
             (void)deployment->record(std::nullopt);
     }
     qDeleteAll(tabs);

@@ -171,6 +171,20 @@ QStringList libraryNamesInVerdicts(const Sources& sources)
     return found;
 }
 
+/// `path: Class` for each search of the object tree, in the programs, for a class of the project.
+QStringList searchesForOwnClasses(const Sources& sources)
+{
+    static const QRegularExpression search(uR"(\bfindChild(?:ren)?<\s*(?:const )?(?!Q[A-Z])([A-Z]\w*)\s*\*)"_s);
+    QStringList found;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        if (file.key().startsWith(u"core/"))
+            continue;
+        for (auto matches = search.globalMatch(file.value()); matches.hasNext();)
+            found += file.key() + u": "_s + matches.next().captured(1);
+    }
+    return found;
+}
+
 } // namespace
 
 class LayoutTest : public QObject {
@@ -180,6 +194,7 @@ private Q_SLOTS:
     void noClassSpansFiles();
     void partsIncludeOnlyEarlierParts();
     void uiFoldersHaveNoIncludeCycle();
+    void controllersDoNotSearchForEachOther();
     void verdictsNameNoLibrary();
     void writersUsePublicTokens();
     void marginsComeFromTheStyle();
@@ -238,6 +253,23 @@ void LayoutTest::uiFoldersHaveNoIncludeCycle()
         { u"ui/d/d.h"_s, u"#include \"a/a.h\""_s },
     };
     QCOMPARE(uiFoldersInCycles(sample).join(u", "_s), u"a, b, c"_s);
+}
+
+void LayoutTest::controllersDoNotSearchForEachOther()
+{
+    // Pass a controller or a part to the constructor that needs it, and get a page from PageList::page().
+    QStringList found = searchesForOwnClasses(m_sources);
+    // These look for widgets that come and go, of which there may be any number.
+    for (const char* allowed :
+        { "ui/audit/auditwindow.cpp: BatchRestoreDialog", "ui/operations/heldlocksquestion.cpp: Question",
+            "ui/shell/shellwindow.cpp: DeploymentTab", "ui/tab/bannerarea.cpp: MessageStrip",
+            "ui/tab/framedwindows.cpp: EnvironmentStrip", "ui/tab/framedwindows.cpp: WindowFrame" })
+        found.removeOne(QString::fromLatin1(allowed));
+    QCOMPARE(found.join(u", "_s), QString());
+
+    const Sources sample { { u"ui/tab/a.cpp"_s, u"window->findChild<RowControl*>(); findChildren<QLabel*>();"_s },
+        { u"app/gui/b.cpp"_s, u"tab->findChildren<const Session *>()"_s } };
+    QCOMPARE(searchesForOwnClasses(sample).join(u", "_s), u"app/gui/b.cpp: Session, ui/tab/a.cpp: RowControl"_s);
 }
 
 void LayoutTest::verdictsNameNoLibrary()

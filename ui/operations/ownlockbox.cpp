@@ -112,6 +112,8 @@ void OwnLockBox::wire()
 
 void OwnLockBox::extend() { m_locks.extend(m_id, m_ttl->duration()); }
 
+void OwnLockBox::focusTtl() { m_ttl->setFocus(Qt::ShortcutFocusReason); }
+
 void OwnLockBox::setLock(quint64 id)
 {
     if (std::exchange(m_id, id) == id)

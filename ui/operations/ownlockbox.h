@@ -25,6 +25,7 @@ public:
     explicit OwnLockBox(HeldLocks& locks, QWidget* parent = nullptr);
 
     void setLock(quint64 id); ///< a HeldLock::id; 0: none
+    void focusTtl(); ///< the field for an extension
 
 private:
     void build();

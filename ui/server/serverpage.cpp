@@ -67,7 +67,8 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     area->setWidget(body);
     m_halves = new QSplitter(this);
     m_halves->setChildrenCollapsible(false);
-    m_halves->addWidget(new DoctorPage(session, this));
+    m_checks = new DoctorPage(session, this);
+    m_halves->addWidget(m_checks);
     m_halves->addWidget(area);
     m_message->setDismissible(true);
     addParts(flushLayout<QVBoxLayout>(this, 0), { m_message, { m_halves, 1 } });
@@ -184,6 +185,8 @@ void ServerPage::beginAnew()
     setPaused(false);
     refresh();
 }
+
+void ServerPage::focusChecks() { m_checks->setFocus(); }
 
 void ServerPage::setPaused(bool paused)
 {

@@ -31,6 +31,7 @@ public:
     /// Both outlive the page; `history` is filled by the window.
     ServerPage(const Session& session, RateHistory& history, QWidget* parent = nullptr);
 
+    void focusChecks(); ///< of the Doctor
     /// Holds the plots still; the rates are collected on.
     void setPaused(bool paused);
     [[nodiscard]] bool isPaused() const { return m_pausedAtMs.has_value(); }
@@ -89,6 +90,7 @@ private:
     std::array<QLabel*, rowCount> m_values {};
     std::array<RatePlot*, rateCount> m_plots {};
     MessageStrip* m_message;
+    QWidget* m_checks = nullptr;
     QLabel* m_pausedNote = nullptr;
     QLabel* m_libraries = nullptr;
     QProgressBar* m_progress = nullptr;

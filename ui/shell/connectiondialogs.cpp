@@ -36,9 +36,11 @@ bool mayReconnect(DeploymentTab& tab, const ConnectionChoice& choice)
 
 } // namespace
 
-ConnectionDialogs::ConnectionDialogs(const DeploymentTab::Services& services, TabOpener openTab, QWidget* shell)
+ConnectionDialogs::ConnectionDialogs(
+    const DeploymentTab::Services& services, const QList<DeploymentTab*>& tabs, TabOpener openTab, QWidget* shell)
     : QObject(shell)
     , m_services(services)
+    , m_tabs(tabs)
     , m_openTab(std::move(openTab))
     , m_shell(shell)
 {
@@ -103,7 +105,7 @@ bool ConnectionDialogs::save(ConnectionEditor& form, const SavedConnection& conn
 
 void ConnectionDialogs::updateTabs() const
 {
-    for (const QList<DeploymentTab*> tabs = m_shell->findChildren<DeploymentTab*>(); DeploymentTab * tab : tabs)
+    for (const DeploymentTab* tab : m_tabs)
         tab->connector().followSavedConnections();
 }
 

@@ -14,8 +14,9 @@ class ConnectionDialogs final : public QObject {
 public:
     using TabOpener = std::function<DeploymentTab*()>;
 
-    /// `services` outlives it. `openTab` adds an unconnected tab to `shell`.
-    ConnectionDialogs(const DeploymentTab::Services& services, TabOpener openTab, QWidget* shell);
+    /// `services` and `tabs`, the shell's list, outlive it. `openTab` adds an unconnected tab to `shell`.
+    ConnectionDialogs(
+        const DeploymentTab::Services& services, const QList<DeploymentTab*>& tabs, TabOpener openTab, QWidget* shell);
 
     /// Opens the form to change the server of `tab`, after asking about its held locks. If `tab` is null, the chosen
     /// server gets a new tab.
@@ -32,6 +33,7 @@ private:
     void updateTabs() const; ///< after the saved connections have changed
 
     const DeploymentTab::Services& m_services;
+    const QList<DeploymentTab*>& m_tabs;
     const TabOpener m_openTab;
     QWidget* m_shell;
     QPointer<ConnectionEditor> m_form;

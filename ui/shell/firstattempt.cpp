@@ -19,7 +19,7 @@ void watchFirstAttempt(DeploymentTab& tab, const std::function<void(const Error&
     };
 
     QObject::connect(&tab, &DeploymentTab::connectionFailed, &tab, decide);
-    const Session* session = tab.findChild<Session*>();
+    const Session* session = &tab.session();
     QObject::connect(session, &Session::statusChanged, &tab, [session, isDecided, decide] {
         const WatchStatus& status = session->status();
         if (status.link == LinkState::Ready || status.wasReached())

@@ -74,7 +74,7 @@ ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     , m_book(m_services.book)
     , m_registry(new ActionRegistry(this))
     , m_connectionDialogs(new ConnectionDialogs(
-          m_services, [this] { return openTab(); }, this))
+          m_services, m_tabs, [this] { return openTab(); }, this))
     , m_bar(new DeploymentTabBar(this))
     , m_stack(new QStackedWidget(this))
     , m_overview(new OverviewPage(*m_registry, m_settings, m_book, m_stack))

@@ -86,11 +86,11 @@ private:
     const SavedConnectionsFile& m_book;
     FamilyFileWatcher* m_familyFile = nullptr;
     ActionRegistry* m_registry;
+    QList<DeploymentTab*> m_tabs; // tab i has index i + 1 in the bar
     ConnectionDialogs* m_connectionDialogs;
     DeploymentTabBar* m_bar;
     QStackedWidget* m_stack;
     OverviewPage* m_overview;
-    QList<DeploymentTab*> m_tabs; // tab i has index i + 1 in the bar
     QList<QPointer<QWidget>> m_hiddenDialogs; // of background tabs
     QHash<DeploymentTab*, ConnectionChoice> m_pending; // of tabs that are still waiting for their password
     QPointer<ManualWindow> m_manual;

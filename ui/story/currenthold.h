@@ -49,6 +49,7 @@ public:
     [[nodiscard]] QString verdict() const; ///< of the card of the hold; empty while that is not shown
     /// Appends what the card says, with fingerprints in place of tokens.
     void addTo(PageReport& report) const;
+    [[nodiscard]] const CardView* card() const { return m_card; } ///< of the hold; owned by this widget
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -213,7 +213,7 @@ void StoryPage::wireSources()
         m_holds->setHolder({});
         restart();
     });
-    connect(m_current->findChild<CardView*>(), &CardView::cardShown, this, [this, advised = false]() mutable {
+    connect(m_current->card(), &CardView::cardShown, this, [this, advised = false]() mutable {
         m_trace->setPageVerdict(m_current->verdict());
         const bool advises = m_current->advisesOnProblem();
         if (std::exchange(advised, advises) != advises)

@@ -115,15 +115,14 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     PageSubject& subject = m_details->subject();
     m_operations = new OperationControl(context, subject, *m_heldLocks, *m_table, *details());
     m_guide = new Guide(*m_session, m_connection->connector(), *m_table, *details(), *m_notice, *m_linkQuestion, this);
-    auto* serverWindows = new ServerWindows(context, m_connection->connector());
+    auto* serverWindows = new ServerWindows(context, m_connection->connector(), *model());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &DeploymentTab::recordingRequested);
-    m_story = new StoryControl(context, *m_table, subject, *m_past);
-    new RequestControl(context, subject, *m_table, *m_guide, *m_operations, *m_story);
     buildLocksPage(context);
+    new RequestControl(context, subject, *m_table, *m_guide, *m_operations, *m_story, *serverWindows);
     buildCentre();
     wireTimeline();
     buildStatusBar();
-    new PresentationSwitch(context, *findChild<BannerArea*>());
+    new PresentationSwitch(context, *m_banners);
     buildMenus();
     wireActions();
     wireTable();
@@ -206,7 +205,7 @@ void DeploymentTab::openGoTo(JumpScope scope)
 {
     scope.places += placesInMenus(m_menus, *m_registry);
     if (view()->isVisible()) // on another page, the command would act on a row that the user cannot see
-        addPlacesOfSelection(scope.places, findChild<RowControl*>()->menu());
+        addPlacesOfSelection(scope.places, m_rows->menu());
     m_guide->ask(scope);
 }
 
@@ -215,29 +214,32 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     m_monitor = new MonitorControl(context, *m_table, connector().choice());
     m_problems = new ProblemControl(context, connector(), *m_table);
     ProblemList* problems = m_monitor->problems();
-    auto* rows = new RowControl(context,
+    m_rows = new RowControl(context,
         { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector(),
             m_operations->ownLocks() });
     const auto* activity = new ActivityControl(context, *m_table, m_monitor->sampler(), *m_past);
     connect(activity, &ActivityControl::summed, m_monitor, &MonitorControl::setActivity);
-    auto* page = new LocksPage(context,
+    m_story
+        = new StoryControl(context, *m_table, m_details->subject(), *m_past, *activity->pane(), m_monitor->sampler());
+    m_locksPage = new LocksPage(context,
         { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), details()->takeHeading(),
-            m_table->holderHint(), m_table->possibleLocks(), m_story->results(), rows->menu(), rows->normalAction(),
+            m_table->holderHint(), m_table->possibleLocks(), m_story->results(), m_rows->menu(), m_rows->normalAction(),
             activity->pane() });
+    connect(m_story, &StoryControl::activityWanted, m_locksPage, &LocksPage::expandActivity);
 
-    model()->setGrouping(page->grouping());
-    connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
-    connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
-    connect(details(), &LockDetailsPanel::lockChanged, page,
-        [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
-    connect(page, &LocksPage::detailsClosed, this, [this, rows] {
+    model()->setGrouping(m_locksPage->grouping());
+    connect(m_locksPage, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
+    connect(m_locksPage, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
+    connect(details(), &LockDetailsPanel::lockChanged, m_locksPage,
+        [this] { m_locksPage->setHasLock(details()->lock() || details()->hasFinding()); });
+    connect(m_locksPage, &LocksPage::detailsClosed, this, [this] {
         view()->setFocus(Qt::OtherFocusReason);
-        rows->clear();
+        m_rows->clear();
     });
-    connect(page, &LocksPage::listHidden, rows, &RowControl::clear);
-    connect(view()->selectionModel(), &QItemSelectionModel::selectionChanged, page, [this, page] {
+    connect(m_locksPage, &LocksPage::listHidden, m_rows, &RowControl::clear);
+    connect(view()->selectionModel(), &QItemSelectionModel::selectionChanged, m_locksPage, [this] {
         if (view()->selectionModel()->hasSelection())
-            page->showList();
+            m_locksPage->showList();
     });
     leaveCopyKeyToText(*this);
 }
@@ -248,24 +250,24 @@ void DeploymentTab::buildCentre()
     m_linkQuestion->hide();
     // Outside the pages, because they concern the whole deployment.
     auto* content = new QVBoxLayout;
-    auto* banners = new BannerArea(*content, this);
-    banners->add(m_linkQuestion, BannerArea::Kind::Question);
-    banners->add(m_problems->question(), BannerArea::Kind::Question);
-    m_connection->addBanners(*banners);
-    banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
+    m_banners = new BannerArea(*content, this);
+    m_banners->add(m_linkQuestion, BannerArea::Kind::Question);
+    m_banners->add(m_problems->question(), BannerArea::Kind::Question);
+    m_connection->addBanners(*m_banners);
+    m_banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
     m_families->setObjectName(QStringLiteral("familyFaults"));
-    banners->add(m_families, BannerArea::Kind::Listed);
-    m_monitor->listHintsOf(*banners);
+    m_banners->add(m_families, BannerArea::Kind::Listed);
+    m_monitor->listHintsOf(*m_banners);
     m_announcements = makeAnnouncementStrip(this);
-    banners->add(m_announcements, BannerArea::Kind::News);
-    banners->add(m_notice, BannerArea::Kind::Result);
+    m_banners->add(m_announcements, BannerArea::Kind::News);
+    m_banners->add(m_notice, BannerArea::Kind::Result);
     if (const QStringList faults = m_settings.faults(); !faults.isEmpty())
         m_notice->showMessage(Tone::Warning, tr("The settings file has errors."), faults.mid(0, 3).join(u'\n'));
-    banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
+    m_banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
     connect(m_pageBar, &PageBar::pageClicked, this, [this](ActionId page) {
         if (page == ActionId::FocusTable)
-            findChild<LocksPage*>()->showList();
+            m_locksPage->showList();
     });
     addParts(content,
         { m_past->strip(), m_pageBar->viewBar(), { m_pages->stack(), 1 }, { m_connection->passwordForm(), 1 } });
@@ -300,7 +302,7 @@ void DeploymentTab::orderFocus()
     // The messages float, so no layout has them. They come before every page.
     const auto isOnPage = [this](const QWidget* stop) { return m_pages->stack()->isAncestorOf(stop); };
     qsizetype place = std::ranges::find_if(stops, isOnPage) - stops.begin();
-    for (const QList<QWidget*> messages = tabStops(findChild<BannerArea*>()->layout()); QWidget * stop : messages)
+    for (const QList<QWidget*> messages = tabStops(m_banners->layout()); QWidget * stop : messages)
         stops.insert(place++, stop);
     stops.insert(stops.indexOf(filterBar()->searchBox()), m_monitor->problems());
 
@@ -321,7 +323,7 @@ void DeploymentTab::orderFocus()
 void DeploymentTab::buildMenus()
 {
     m_menus = makeMainMenus(*m_registry,
-        { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), findChild<LocksPage*>()->groupingMenu(),
+        { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_locksPage->groupingMenu(),
             m_table->viewsMenu() },
         this);
 }
@@ -439,7 +441,7 @@ void DeploymentTab::wireTimeline()
     connect(m_timeline, &TimelineKeeper::newsChanged, m_pageBar, &PageBar::setHasNews);
 
     auto* message = new DiagnosisMessage(*m_session, *m_timeline, this);
-    findChild<BannerArea*>()->add(message->strip(), BannerArea::Kind::Private);
+    m_banners->add(message->strip(), BannerArea::Kind::Private);
     connect(m_pages, &PageList::currentChanged, message, [message](ActionId page) {
         if (page == ActionId::ShowIncidents) // which has the result too
             message->strip()->clear();

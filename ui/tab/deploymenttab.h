@@ -15,6 +15,7 @@ class QStatusBar;
 namespace lockscope {
 
 class AlertControl;
+class BannerArea;
 class ConnectionControl;
 class Connector;
 class DetailsControl;
@@ -26,6 +27,7 @@ class HeldLocks;
 class LockDetailsPanel;
 class LockTableModel;
 class LockTableView;
+class LocksPage;
 class MessageStrip;
 class MonitorControl;
 class OperationControl;
@@ -33,6 +35,7 @@ class PageBar;
 class PageList;
 class PastControl;
 class ProblemControl;
+class RowControl;
 class SavedConnectionsFile;
 class SecretStore;
 class Settings;
@@ -98,6 +101,7 @@ public:
     void end();
 
     [[nodiscard]] const ActionRegistry& registry() const { return *m_registry; }
+    [[nodiscard]] const Session& session() const { return *m_session; }
     [[nodiscard]] PageList& pages() const { return *m_pages; }
     [[nodiscard]] const QList<QMenu*>& menus() const { return m_menus; } ///< for the menu bar
     [[nodiscard]] QStatusBar* statusBar() const { return m_statusBar; }
@@ -167,6 +171,7 @@ private:
     AlertControl* m_alerts = nullptr;
     MonitorControl* m_monitor = nullptr;
     ProblemControl* m_problems = nullptr;
+    RowControl* m_rows = nullptr;
     StoryControl* m_story = nullptr;
     TimelineKeeper* m_timeline = nullptr;
     Guide* m_guide = nullptr;
@@ -175,6 +180,8 @@ private:
     MessageStrip* m_families; // faults of the families file
     MessageStrip* m_linkQuestion; // before a link connects to a strange server
     MessageStrip* m_announcements = nullptr; // actions of other operators
+    BannerArea* m_banners = nullptr;
+    LocksPage* m_locksPage = nullptr;
     PageBar* m_pageBar = nullptr;
     QList<QMenu*> m_menus;
     TabSummary m_summary;

@@ -25,6 +25,7 @@
 #include "operations/releasetext.h"
 #include "recording/recordedlock.h"
 #include "story/currenthold.h"
+#include "story/storypage.h"
 #include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
 #include "tab/pagesubject.h"
@@ -191,9 +192,10 @@ void OperationControl::deselectReleased(const QList<ForceReleaseResult>& results
         shown && !shown->id.isValid() && names.contains({ shown->database, shown->key }))
         m_details.showNothing();
 
-    auto* page = m_context.window->findChild<CurrentHold*>();
-    if (const auto lock = page ? page->lock() : std::nullopt; lock && names.contains({ lock->database, lock->key }))
-        page->deselect();
+    if (const auto* page = qobject_cast<StoryPage*>(m_context.pages.page(ActionId::ShowHistory))) {
+        if (const auto lock = page->currentHold()->lock(); lock && names.contains({ lock->database, lock->key }))
+            page->currentHold()->deselect();
+    }
 
     for (const QList<LockRecord> locks = std::exchange(m_alternatives, {}); const LockRecord& lock : locks)
         names.insert({ lock.database, lock.key });
@@ -220,7 +222,7 @@ void OperationControl::wireUndo()
             deselectReleased(results);
             m_message->startRelease(results);
             offer->offer(results, selection);
-            if (auto* audit = m_context.window->findChild<AuditWindow*>())
+            if (auto* audit = qobject_cast<AuditWindow*>(m_context.pages.page(ActionId::ShowAudit)))
                 audit->reload();
         });
     connect(offer, &UndoOffer::taken, this, &OperationControl::openRestore);
@@ -229,7 +231,7 @@ void OperationControl::wireUndo()
 
 void OperationControl::undo(UndoOffer& offer)
 {
-    auto* audit = m_context.window->findChild<AuditWindow*>();
+    auto* audit = qobject_cast<AuditWindow*>(m_context.pages.page(ActionId::ShowAudit));
     if (m_context.pages.current() == ActionId::ShowAudit && audit->hasSelectedEntry())
         return audit->restoreSelected();
     if (offer.hasLocks())

@@ -9,7 +9,6 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/selectedholds.h"
-#include "operations/durationedit.h"
 #include "operations/ownlockbox.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
@@ -158,7 +157,7 @@ void OwnLockControl::addMenuActions(QMenu& menu) const
 
     menu.addAction(tr("Extend…"), this, [this] {
         m_context.pages.open(ActionId::ShowDetails);
-        m_box->findChild<DurationEdit*>()->setFocus(Qt::ShortcutFocusReason);
+        m_box->focusTtl();
     });
     menu.addAction(tr("Release"), this, [this, id = lock->id] { m_held.release(id); });
     if (m_held.heldCount() > 1)

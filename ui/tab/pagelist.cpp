@@ -189,6 +189,12 @@ QWidget* PageList::openWindow(ActionId id)
     return dialog.widget;
 }
 
+QWidget* PageList::page(ActionId id) const
+{
+    const auto entry = m_pages.find(id);
+    return entry == m_pages.end() ? nullptr : entry->second.widget.data();
+}
+
 void PageList::closePage(ActionId id)
 {
     if (const auto page = m_pages.find(id); page != m_pages.end() && page->second.make && page->second.widget)

@@ -38,6 +38,8 @@ public:
 
     /// Shows the page, panel or dialog and returns it. Null: there is none to show.
     QWidget* open(ActionId id);
+    /// Null until the page has been opened.
+    [[nodiscard]] QWidget* page(ActionId id) const;
     /// Closes a page as Esc would, which stops its work. Does nothing for other ids.
     void closePage(ActionId id);
     [[nodiscard]] ActionId current() const { return m_current; }

@@ -6,6 +6,7 @@
 #include "locks/renewedtoken.h"
 #include "locktable/locktablemodel.h"
 #include "story/currenthold.h"
+#include "story/storypage.h"
 #include "tab/pagelist.h"
 #include "tab/subjectholds.h"
 #include "tab/tablecontrol.h"
@@ -22,8 +23,8 @@ LockSubject subjectOfPastHistory(const PageList& pages)
     if (pages.current() != ActionId::ShowHistory)
         return {};
 
-    const auto* card = pages.stack()->currentWidget()->findChild<CurrentHold*>();
-    const std::optional<LockSubject::Lock> lock = card ? card->lock() : std::nullopt;
+    const auto* page = qobject_cast<StoryPage*>(pages.page(ActionId::ShowHistory));
+    const std::optional<LockSubject::Lock> lock = page ? page->currentHold()->lock() : std::nullopt;
     return lock ? LockSubject { .locks = { { lock->key, lock->database } }, .mostReleased = 0 } : LockSubject();
 }
 

@@ -20,7 +20,7 @@
 namespace lockscope {
 
 RequestControl::RequestControl(const WindowContext& context, PageSubject& subject, TableControl& table, Guide& guide,
-    OperationControl& operations, StoryControl& story)
+    OperationControl& operations, StoryControl& story, ServerWindows& serverWindows)
     : QObject(context.window)
     , m_context(context)
     , m_subject(subject)
@@ -28,6 +28,7 @@ RequestControl::RequestControl(const WindowContext& context, PageSubject& subjec
     , m_guide(guide)
     , m_operations(operations)
     , m_story(story)
+    , m_serverWindows(serverWindows)
 {
     context.window->installEventFilter(this);
     renewDeploymentTag(*context.window);
@@ -57,7 +58,7 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
         m_operations.acquire(request->subject);
         break;
     case LockRequest::Action::Test:
-        m_context.window->findChild<ServerWindows*>()->testLock(request->subject);
+        m_serverWindows.testLock(request->subject);
         break;
     case LockRequest::Action::Trace:
         if (const QString refusal = m_context.session.trace().refusal(); refusal.isEmpty())

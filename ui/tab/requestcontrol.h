@@ -9,6 +9,7 @@ namespace lockscope {
 class Guide;
 class OperationControl;
 class PageSubject;
+class ServerWindows;
 class StoryControl;
 class TableControl;
 
@@ -18,7 +19,7 @@ class RequestControl final : public QObject {
 public:
     /// All arguments outlive it.
     RequestControl(const WindowContext& context, PageSubject& subject, TableControl& table, Guide& guide,
-        OperationControl& operations, StoryControl& story);
+        OperationControl& operations, StoryControl& story, ServerWindows& serverWindows);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -35,6 +36,7 @@ private:
     Guide& m_guide;
     OperationControl& m_operations;
     StoryControl& m_story;
+    ServerWindows& m_serverWindows;
 };
 
 } // namespace lockscope

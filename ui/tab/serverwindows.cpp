@@ -9,7 +9,6 @@
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "discovery/findlocksdialog.h"
-#include "doctor/doctorpage.h"
 #include "lab/like/stresslike.h"
 #include "locktable/locktablemodel.h"
 #include "server/serverpage.h"
@@ -23,8 +22,8 @@ namespace lockscope {
 
 namespace {
 
-/// The observed groups, whose locks may all be free now, and then the listed keys. `list` may be null.
-QByteArrayList testableLockNames(const QByteArray& part, const LockAccount& account, const LockTableModel* list)
+/// The observed groups, whose locks may all be free now, and then the listed keys.
+QByteArrayList testableLockNames(const QByteArray& part, const LockAccount& account, const LockTableModel& list)
 {
     constexpr qsizetype mostNames = 50;
     QByteArrayList names;
@@ -35,8 +34,8 @@ QByteArrayList testableLockNames(const QByteArray& part, const LockAccount& acco
 
     for (auto group = account.totals().cbegin(); group != account.totals().cend(); ++group)
         offer(group->hasOtherKeys ? group.key().second : group->firstKey);
-    for (int row = 0; list && row < list->rowCount() && names.size() < mostNames; ++row) {
-        if (const LockRecord* const hold = list->recordAt(row))
+    for (int row = 0; row < list.rowCount() && names.size() < mostNames; ++row) {
+        if (const LockRecord* const hold = list.recordAt(row))
             offer(hold->key);
     }
     return names;
@@ -44,16 +43,17 @@ QByteArrayList testableLockNames(const QByteArray& part, const LockAccount& acco
 
 } // namespace
 
-ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
+ServerWindows::ServerWindows(const WindowContext& context, Connector& connector, const LockTableModel& list)
     : QObject(context.window)
     , m_context(context)
     , m_connector(connector)
+    , m_list(list)
 {
     PageList& pages = context.pages;
     pages.addPage(
         ActionId::ShowServer, [this] { return new ServerPage(m_context.session, m_rates, m_context.window); });
     connect(context.registry.action(ActionId::ShowDoctor), &QAction::triggered, this,
-        [this] { m_context.pages.open(ActionId::ShowServer)->findChild<DoctorPage*>()->setFocus(); });
+        [this] { qobject_cast<ServerPage*>(m_context.pages.open(ActionId::ShowServer))->focusChecks(); });
     pages.addWindow(ActionId::FindLocks, [this] { return makeFindDialog(); });
     pages.addPage(ActionId::ShowStressLab, [this] { return makeStressLab(); });
     pages.addPage(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
@@ -82,10 +82,10 @@ void ServerWindows::testLock(const LockSubject& subject)
     }
 
     // A name alone comes without holds, but only a hold shows the TTL of a lock that never expires.
-    const auto* const list = subject.locks.isEmpty() ? m_context.window->findChild<LockTableModel*>() : nullptr;
-    for (int row = 0; list && !m_context.session.past() && row < list->rowCount(); ++row) {
-        if (const LockRecord* const hold = list->recordAt(row))
-            (list->isGhost(row) ? sources.earlier : sources.current).emplace_back(*hold);
+    const bool usesList = subject.locks.isEmpty() && !m_context.session.past();
+    for (int row = 0; usesList && row < m_list.rowCount(); ++row) {
+        if (const LockRecord* const hold = m_list.recordAt(row))
+            (m_list.isGhost(row) ? sources.earlier : sources.current).emplace_back(*hold);
     }
 
     const std::optional<qint32> database = subject.locks.isEmpty() ? std::nullopt : std::optional(first.database);
@@ -129,8 +129,7 @@ QWidget* ServerWindows::makeStressLab()
     };
     connect(&m_context.session, &Session::deploymentChanged, lab, tell);
     lab->setup()->lockField()->setSource([this](const QByteArray& part) {
-        return testableLockNames(
-            part, m_context.session.trace().problems().account(), m_context.window->findChild<LockTableModel*>());
+        return testableLockNames(part, m_context.session.trace().problems().account(), m_list);
     });
     connect(lab, &StressLabWindow::likeWanted, this,
         [this](const QByteArray& name) { testLock({ .locks = {}, .pattern = name }); });

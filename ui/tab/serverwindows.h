@@ -9,6 +9,7 @@ class QWidget;
 namespace lockscope {
 
 class Connector;
+class LockTableModel;
 struct LockSubject;
 
 /// The pages and dialogs about the server and not about one lock: its figures, the doctor, the search for locks, the
@@ -16,8 +17,8 @@ struct LockSubject;
 class ServerWindows final : public QObject {
     Q_OBJECT
 public:
-    /// Both outlive it.
-    ServerWindows(const WindowContext& context, Connector& connector);
+    /// All arguments outlive it.
+    ServerWindows(const WindowContext& context, Connector& connector, const LockTableModel& list);
 
     /// Opens the stress lab with the timings of the subject's group. LockRequest::Action::Test leads here.
     void testLock(const LockSubject& subject);
@@ -33,6 +34,7 @@ private:
 
     const WindowContext m_context;
     Connector& m_connector;
+    const LockTableModel& m_list;
     RateHistory m_rates; // kept while nobody looks
 };
 

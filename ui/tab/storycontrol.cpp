@@ -15,7 +15,6 @@
 #include "story/currenthold.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
-#include "tab/lockspage.h"
 #include "tab/pagelist.h"
 #include "tab/pagesubject.h"
 #include "tab/pastcontrol.h"
@@ -44,13 +43,15 @@ void focusUnlistedMatch(const TableControl& table, const QByteArray& key, qint32
 
 } // namespace
 
-StoryControl::StoryControl(
-    const WindowContext& context, TableControl& table, const PageSubject& subject, PastControl& past)
+StoryControl::StoryControl(const WindowContext& context, TableControl& table, const PageSubject& subject,
+    PastControl& past, const ActivityPane& activity, const TrendSampler& sampler)
     : QObject(context.window)
     , m_context(context)
     , m_table(table)
     , m_subject(subject)
     , m_past(past)
+    , m_activity(activity)
+    , m_sampler(sampler)
     , m_traceTip(context.registry.action(ActionId::Trace)->toolTip())
     , m_results(new SearchResults(context.session, *table.model(), context.window))
 {
@@ -125,12 +126,10 @@ LockSubject StoryControl::historySubject() const
 /// The expanded Activity pane is the history of all locks. From there, the action leads on to the list of their holds.
 void StoryControl::showAllLocks()
 {
-    auto* locks = m_context.window->findChild<LocksPage*>();
-    const auto* pane = locks->findChild<QWidget*>(QStringLiteral("activityPane"));
-    if (pane && pane->isVisible() && !m_table.view()->isVisible())
+    if (m_activity.isVisible() && !m_table.view()->isVisible())
         show({});
     else
-        locks->expandActivity();
+        Q_EMIT activityWanted();
 }
 
 void StoryControl::showTrace()
@@ -155,11 +154,9 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         locks.matches = { subject.pattern };
     }
     m_context.pages.open(ActionId::ShowHistory);
-    const auto* pane = m_context.window->findChild<ActivityPane*>();
-    const auto* sampler = m_context.window->findChild<TrendSampler*>();
-    const ActivityPeriod usual = pane ? pane->period() : ActivityPeriod::TwoMinutes;
+    const ActivityPeriod usual = m_activity.period();
     m_page->setUsualPeriod(activityBarMs(usual) * activityBarCount);
-    m_page->currentHold()->setSlowdownSource([locks, sampler, usual](const ChartPeriod& period) {
+    m_page->currentHold()->setSlowdownSource([locks, sampler = &m_sampler, usual](const ChartPeriod& period) {
         return slowdownNoteOf(sampler->trends().log(usual), locks, period);
     });
     m_page->showLocks(locks,
