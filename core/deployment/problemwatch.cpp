@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/problemwatch.h"
 
+#include "assessment/endedfinding.h"
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/thresholds.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/deployment.h"
@@ -55,6 +57,7 @@ void ProblemWatch::followDeployment()
 {
     disconnect(m_publications);
     m_journal = KeyJournal();
+    m_deadlockBreaks.clear();
     m_evictions = m_diagnosedEvictions = Evictions();
     m_countsEvictionsUntil = {};
     m_memory.follow(nullptr);
@@ -82,6 +85,8 @@ void ProblemWatch::take(const LockDelta& delta)
     const bool countsEvictions = isDiagnosing() || steadyNow() < m_countsEvictionsUntil;
     if (countsEvictions && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
         Q_EMIT changed();
+    if (noteBrokenDeadlocks(delta))
+        Q_EMIT changed();
 
     if (m_wasScanned || !delta.status.completeness.complete)
         return;
@@ -91,6 +96,49 @@ void ProblemWatch::take(const LockDelta& delta)
     const Milliseconds wait = delta.status.locks <= mostAwaitedLocks ? longestWaitForLog : Milliseconds(0);
     QTimer::singleShot(0, this, [this, wait] { updateNow(wait); });
     m_memory.follow(m_trace.deployment());
+}
+
+/// The deadlocks of the report existed at its end, so a hold that ended earlier was not one of theirs.
+qint64 ProblemWatch::earliestBreakMs() const
+{
+    const qint64 tracedMs = m_trace.report() ? m_trace.report()->durationMs : 0;
+    return m_trace.reportStart().toMSecsSinceEpoch() + tracedMs - threshold::slack.count();
+}
+
+/// The log learns of a deadlock from the records of its locks, so it misses one that ends before the next delta.
+/// Returns whether an end is new.
+bool ProblemWatch::noteBrokenDeadlocks(const LockDelta& delta)
+{
+    const std::optional<TraceReport>& report = m_trace.report();
+    if (!report)
+        return false;
+
+    bool isNews = false;
+    for (const TraceFinding& finding : report->findings) {
+        if (finding.kind != TraceFinding::Kind::Deadlock)
+            continue;
+        const qint64 earliestMs = earliestBreakMs();
+        for (const LockEvent& event : delta.events) {
+            if (!keyHoldEndOf(event) || event.atMs < earliestMs || !finding.names(event.database, event.key))
+                continue;
+            if (qint64& endedMs = m_deadlockBreaks[{ event.database, event.key }]; endedMs < earliestMs) {
+                endedMs = event.atMs;
+                isNews = true;
+            }
+        }
+    }
+    return isNews;
+}
+
+std::optional<Problem> ProblemWatch::endOf(const TraceFinding& finding) const
+{
+    qint64 brokenAtMs = 0;
+    for (qsizetype i = 0; finding.kind == TraceFinding::Kind::Deadlock && i < finding.keys.size(); ++i) {
+        const qint64 endedMs = m_deadlockBreaks.value({ finding.database, finding.keys.at(i) });
+        if (endedMs >= earliestBreakMs() && (brokenAtMs == 0 || endedMs < brokenAtMs))
+            brokenAtMs = endedMs;
+    }
+    return endedProblemOf(finding, m_diagnosis, brokenAtMs);
 }
 
 // A trace of one key says nothing about the other locks.
@@ -169,6 +217,8 @@ void ProblemWatch::onTraceChanged()
 void ProblemWatch::onReport()
 {
     const std::optional<TraceReport>& report = m_trace.report();
+    if (!report)
+        m_deadlockBreaks.clear();
     if (isDiagnosing() && report && !report->isFinal
         && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs))
         && !needsMoreObservation(*report, m_trace.request().duration))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/problemreport.h"
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
 #include "reports/facts/evictions.h"
@@ -27,6 +28,8 @@ public:
     void diagnose(const QList<qint32>& databases);
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
+    /// As endedProblemOf(), for a finding of the running or latest trace.
+    [[nodiscard]] std::optional<Problem> endOf(const TraceFinding& finding) const;
     [[nodiscard]] const LockAccount& account() const { return m_account; }
     /// As ProblemKeeper::takeActivities(), for the one LockTrends of the view.
     [[nodiscard]] GroupActivities takeActivities() const;
@@ -40,12 +43,14 @@ public:
     [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
 
 Q_SIGNALS:
-    /// diagnosis(), evictions() or isDiagnosing() has changed. While there are problems or leads, this is emitted once
-    /// a second, or up to every three seconds if thousands of locks may have a problem.
+    /// diagnosis(), endOf(), evictions() or isDiagnosing() has changed. While there are problems or leads, this is
+    /// emitted once a second, or up to every three seconds if thousands of locks may have a problem.
     void changed();
 
 private:
     [[nodiscard]] ProblemKeeper* problemLog() const;
+    [[nodiscard]] qint64 earliestBreakMs() const;
+    [[nodiscard]] bool noteBrokenDeadlocks(const LockDelta& delta);
     void updateNow(Milliseconds longestWait);
     void showPublished();
     void show(ProblemReport diagnosis);
@@ -55,6 +60,7 @@ private:
     TraceFlow& m_trace;
     QMetaObject::Connection m_publications;
     KeyJournal m_journal;
+    QHash<LockPlace, qint64> m_deadlockBreaks; // when the holds of the trace's deadlocks ended, by the wall clock
     Evictions m_evictions; // since the latest diagnosis began
     Evictions m_diagnosedEvictions;
     SteadyTime m_countsEvictionsUntil {};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracepanel.h"
 
-#include "assessment/endedfinding.h"
 #include "assessment/traceproblems.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
@@ -97,6 +96,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
     connect(&flow, &TraceFlow::reportChanged, this, &TracePanel::refreshReport);
     connect(&m_trace, &SessionTrace::tallyChanged, this, &TracePanel::refreshReport);
+    connect(&m_trace.problems(), &ProblemWatch::changed, this, &TracePanel::followEndings);
     connect(&m_trace, &SessionTrace::causeChanged, this, &TracePanel::showClients);
     connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePanel::refreshReport);
     connect(&Presentation::instance(), &Presentation::changed, this, &TracePanel::refreshReport);
@@ -316,6 +316,22 @@ void TracePanel::refreshReport()
     Q_EMIT findingsShown();
 }
 
+/// The tally need not change when the last problem of a finding's holds ends, because it omits notes.
+void TracePanel::followEndings()
+{
+    const TraceReport* report = shownReport();
+    if (!report || !report->isFinal)
+        return;
+
+    QList<qint64> endings;
+    for (const TraceFinding& finding : report->findings) {
+        const std::optional<Problem> ended = m_trace.problems().endOf(finding);
+        endings += ended ? ended->endedAtMs : 0;
+    }
+    if (std::exchange(m_endings, endings) != endings)
+        refreshReport();
+}
+
 void TracePanel::showSummary(const TraceReport& report)
 {
     QStringList details = report.notes;
@@ -428,8 +444,8 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
         }
 
         if (const TraceFinding* finding = findings.at(i).finding) {
-            const Problem* ended = endedProblemOf(*finding, diagnosis);
-            m_cards.at(i)->showFinding(*finding, report, ended, report.isFinal ? untilMs : 0);
+            const std::optional<Problem> ended = m_trace.problems().endOf(*finding);
+            m_cards.at(i)->showFinding(*finding, report, ended ? &*ended : nullptr, report.isFinal ? untilMs : 0);
             if (!ended)
                 m_fixes << finding->fix << traceKindFix(finding->kind);
         } else {

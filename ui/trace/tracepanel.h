@@ -78,6 +78,7 @@ private:
     [[nodiscard]] QString originText() const;
     void refreshControls();
     void refreshReport();
+    void followEndings();
     void showSummary(const TraceReport& report);
     void showClients();
     void showFindings(const TraceReport& report);
@@ -93,6 +94,7 @@ private:
     QString m_namesFile;
     QString m_pageVerdict;
     QList<quint64> m_marked; // TracedLock::id
+    QList<qint64> m_endings; // Problem::endedAtMs of each finding of a finished trace
     QStringList m_fixes; // of the current findings that are shown
     QWidget* m_buttons;
     QPushButton* m_stop;
