@@ -782,6 +782,11 @@ void LockTableView::rowsAboutToBeRemoved(const QModelIndex& parent, int start, i
 void LockTableView::selectionChanged(const QItemSelection& selected, const QItemSelection& deselected)
 {
     QTableView::selectionChanged(selected, deselected);
+    // Commits the deselection of such a row. The next Shift+key would otherwise undo it, although its range skips the
+    // row.
+    if (!d->isChanging && selected.isEmpty() && !deselected.isEmpty()
+        && d->isSkippedByRanges(deselected.constFirst().top()))
+        selectionModel()->select(QItemSelection(), QItemSelectionModel::Select);
     if (!d->isChanging)
         d->takeUserChoice();
     d->selectionMayHaveChanged();

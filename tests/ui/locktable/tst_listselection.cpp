@@ -294,6 +294,7 @@ private Q_SLOTS:
     void theSuccessorNeedsANewClick();
     void aSelectionSurvivesRegrouping();
     void selectAllDropsAPinnedLockFromAnEmptyList();
+    void aRangeDoesNotBringBackADeselectedPinnedLock();
     void aSearchResultGainsNoHold_data();
     void aSearchResultGainsNoHold();
 };
@@ -371,6 +372,30 @@ void ListSelectionTest::selectAllDropsAPinnedLockFromAnEmptyList()
 
     QTest::keyClick(view, Qt::Key_A, Qt::ControlModifier);
     QVERIFY(view->selectedLocks().isEmpty());
+}
+
+void ListSelectionTest::aRangeDoesNotBringBackADeselectedPinnedLock()
+{
+    WindowFixture ui({ .locks = 0 });
+    LockTableView* view = ui.window.view();
+    ui.window.model()->foldBrief(false);
+    ui.fake->put("lock:a", "web-1:77:aa11aa11", 1h);
+    ui.fake->put("lock:b", "web-2:77:bb22bb22", 1h);
+    ui.fake->put("lock:own", "me:1:1", 1h);
+    const quint64 id = ui.window.heldLocks()->add(
+        { .key = "lock:own", .token = "me:1:1", .ttl = 1h, .validUntil = steadyNow() + 1h }, false);
+    QVERIFY(ui.settle());
+    QCOMPARE(ui.window.model()->rowCount(), 3);
+    QCOMPARE(ui.window.model()->rowOf(pinnedIdOf(id)), 0);
+
+    QTest::mouseClick(view->viewport(), Qt::LeftButton, Qt::NoModifier, cellCenter(*view, 0));
+    for (const int row : { 1, 0 })
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, Qt::ControlModifier, cellCenter(*view, row));
+    QVERIFY(!view->selectionModel()->isRowSelected(0));
+
+    QTest::keyClick(view, Qt::Key_End, Qt::ShiftModifier);
+    QVERIFY(!view->selectionModel()->isRowSelected(0));
+    QCOMPARE(view->selectedLocks().size(), 2);
 }
 
 void ListSelectionTest::aSearchResultGainsNoHold_data()
