@@ -71,16 +71,20 @@ private Q_SLOTS:
 
 void HoldStepsTest::theStepsOfADeadlockNameTheirLock()
 {
-    Incident incident = incidentWithSteps(
-        QByteArray("worker library=redisson key=lock:a then=lock:b ttl=30s renew=2s retry=250ms host=10.0.3.7\n"
-                   "worker library=redisson key=lock:b then=lock:a ttl=30s renew=2s retry=250ms host=10.0.3.8\n"));
+    Incident incident
+        = incidentWithSteps(QByteArray("worker library=redisson key=lock:a then=lock:b ttl=30s renew=2s retry=250ms "
+                                       "name=holder-a host=10.0.3.7\n"
+                                       "worker library=redisson key=lock:b then=lock:a ttl=30s renew=2s retry=250ms "
+                                       "name=holder-b host=10.0.3.8\n"));
     QVERIFY(incident.diagnosis.problems.size() == 1);
 
-    // The heading can begin with either lock.
+    // The heading can begin with either lock. The client that renews in the steps must be the named lock's holder.
+    static const QRegularExpression steps(u" Hold lock:([ab]) .*?holder-([ab]) [A-Z: ]+renewed"_s);
     for (int order = 0; order < 2; ++order) {
         std::ranges::reverse(incident.diagnosis.problems.front().keys);
         const QString report = shortReportOf(incident);
-        QVERIFY2(report.contains(u"\n   Hold      lock:"), qPrintable(report));
+        const QRegularExpressionMatch match = steps.match(report.simplified());
+        QVERIFY2(match.hasMatch() && match.captured(1) == match.captured(2), qPrintable(report));
     }
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/verdict.h"
 #include "table/locksearch.h"
 
 #include <QTest>
@@ -24,7 +25,7 @@ const SteadyTime searchedAt = SteadyTime() + 10h;
 
 class SearchedRows {
 public:
-    SearchedRows& add(const QByteArray& key, const QString& owner = {})
+    SearchedRows& add(const QByteArray& key, const QString& owner = {}, void (*adjust)(LockRecord&) = nullptr)
     {
         LockRecord lock;
         lock.id = { m_next++, 1 };
@@ -34,6 +35,8 @@ public:
         lock.firstSeen = searchedAt - 1min * int(m_next);
         lock.deadline = searchedAt + 1min;
         lock.extras.set(&LockExtras::owner, owner);
+        if (adjust)
+            adjust(lock);
         m_rows->store(lock);
         return *this;
     }
@@ -111,10 +114,16 @@ void LockSearchTest::endsWhenCancelled()
 void LockSearchTest::countsTheLocks()
 {
     SearchedRows rows;
-    rows.add("a").add("b").add("c");
-    LockCensus census { rows.rows(), searchedAt, {} };
+    rows.add("found").add("found:too").add("other");
+    rows.add("found:possible", {}, [](LockRecord& lock) { lock.confidence = leastLockConfidence / 2; });
+    rows.add("found:young", {}, [](LockRecord& lock) { lock.acquiredAt = lock.firstSeen; });
+
+    // The filter does not limit the total. Only a lock that was found, and not seen to begin, may be older than it
+    // seems.
+    LockCensus census { rows.rows(), searchedAt, {}, LockFilter::parse(QStringLiteral("found held>1h")) };
     countFigures(census);
-    QCOMPARE(census.result.locks, 3U);
+    QCOMPARE(census.result.locks, 4U);
+    QCOMPARE(census.result.unknownAge, 2U);
 }
 
 } // namespace lockscope

@@ -274,14 +274,16 @@ void PollWatchTest::manyLocksAreNotProbedOneByOne()
         QByteArray::number(locks), heldToken });
     server.watch(listeningBy(ListenChoice::Tracking, false));
     QTRY_COMPARE_WITH_TIMEOUT(server.mirror().size(), locks, pollPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(server.scans() >= 3, pollPatienceMs);
+    // Reads that still wait were requested before the measured period.
+    QTRY_VERIFY_WITH_TIMEOUT(server.scans() >= 3 && server.status().verifyBacklog == 0, pollPatienceMs);
     QElapsedTimer clock;
     clock.start();
     const qint64 before = server.callsOf("pttl");
     QTRY_VERIFY_WITH_TIMEOUT(server.callsOf("pttl") >= before + 120, pollPatienceMs);
     const qint64 checks = server.callsOf("pttl") - before;
     // After a stall, the reads of two seconds can arrive together.
-    QVERIFY2(checks <= 25 * clock.elapsed() / 1000 + 50, QByteArray::number(checks).constData());
+    QVERIFY2(checks <= 25 * clock.elapsed() / 1000 + 50,
+        qPrintable(QStringLiteral("%1 checks in %2 ms").arg(checks).arg(clock.elapsed())));
 }
 
 QTEST_GUILESS_MAIN(PollWatchTest)

@@ -195,8 +195,11 @@ void HoldsPanelTest::whatIsNoRecordingIsSaid()
         settings, DeploymentTab::Options {});
     DeploymentTab& window = host.window;
     window.past()->openFile(QStringLiteral("/dev/null"));
-    QTRY_VERIFY(std::ranges::any_of(window.findChildren<MessageStrip*>(),
-        [](const MessageStrip* strip) { return strip->isVisible() && strip->tone() == Tone::Danger; }));
+    const auto namesTheFile = [](const MessageStrip* strip) {
+        return strip->isVisible() && strip->tone() == Tone::Danger
+            && strip->text().contains(u"/dev/null is not a recording");
+    };
+    QTRY_VERIFY(std::ranges::any_of(window.findChildren<MessageStrip*>(), namesTheFile));
 }
 
 } // namespace lockscope
