@@ -13,7 +13,7 @@
 
 namespace lockscope {
 
-/// What the command line of `lockscope` says (contract). A value.
+/// What the command line of `lockscope` says. A value.
 struct GuiOptions {
     ConnectionChoice choice;
     std::optional<SavedConnection> saved; ///< by --connection; its URIs are in `choice`, too

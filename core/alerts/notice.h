@@ -24,7 +24,7 @@ enum class NoticeState : quint8 {
     CannotTell, ///< it was pending or firing when the locks were last seen
     Action, ///< not an alert, but an announced action; only hooks that ask for this state receive it
 };
-/// `pending`, `firing`, `resolved`, `cannot_tell`, `action`: the contract's JSON.
+/// `pending`, `firing`, `resolved`, `cannot_tell`, `action`: the names in JSON.
 [[nodiscard]] QLatin1StringView noticeStateName(NoticeState state);
 
 /// One instant on the clock of the records and on the wall's.

@@ -15,8 +15,7 @@ struct KindFacts {
     int status;
 };
 
-// In the order of ErrorKind. Statuses: contract section 2 (1 lock not obtained or lost, 2 usage, 3 no connection or
-// refused).
+// In the order of ErrorKind. docs/reference/command-line.md explains the exit codes.
 constexpr std::array<KindFacts, errorKindCount> facts { {
     { "usage", 2 },
     { "resolve", 3 },
@@ -70,7 +69,7 @@ ErrorKind kindOfReply(const QByteArray& code, const QByteArray& reply)
         if (code == word)
             return kind;
     }
-    // A script that an ACL rule stopped answers with ERR (redis-facts 9.1).
+    // A script that an ACL rule stopped answers with ERR.
     if (reply.startsWith("ERR The user executing the script") || reply.contains("ACL failure in script"))
         return ErrorKind::Permission;
     if (reply.startsWith("ERR max number of clients"))

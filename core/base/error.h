@@ -75,7 +75,7 @@ struct Error {
 
 /// Makes an Error without a server's word in it.
 [[nodiscard]] Error makeError(ErrorKind kind, const QString& detail = {}, const QString& endpoint = {});
-/// Classifies an error reply by its first word (redis-facts 9.2): `reply` without the leading `-`.
+/// Classifies an error reply by its first word: `reply` without the leading `-`.
 [[nodiscard]] Error errorFromReply(const QByteArray& reply, const QString& endpoint = {});
 
 /// A link that broke with this does not come back by itself: somebody has to change rights, keys or passwords first.
@@ -110,7 +110,7 @@ struct Error {
 
 /// Stable snake_case name of a kind for `{"error":{"code":…}}`.
 [[nodiscard]] QLatin1StringView errorName(ErrorKind kind);
-/// Exit status of lockscope-cli for a kind (contract, section 2).
+/// Exit status of lockscope-cli for a kind (docs/reference/command-line.md).
 [[nodiscard]] int exitStatus(ErrorKind kind);
 
 } // namespace lockscope

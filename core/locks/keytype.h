@@ -8,7 +8,7 @@ namespace lockscope {
 
 /// Redis' own types of values, as far as locks live in them.
 enum class KeyType : quint8 { String, Hash, List, Set, SortedSet, Other };
-/// `string`, `hash`, `list`, `set`, `zset`, as TYPE answers and the contract's `type` says; `other`.
+/// `string`, `hash`, `list`, `set`, `zset`, as TYPE answers and the JSON field `type` says; `other`.
 [[nodiscard]] QLatin1StringView keyTypeName(KeyType type);
 [[nodiscard]] KeyType keyTypeByName(QByteArrayView name);
 

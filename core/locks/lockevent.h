@@ -5,7 +5,7 @@
 
 namespace lockscope {
 
-/// A transition of one lock (or of the stream itself: Gap), as the contract's watch events name them.
+/// A transition of one lock (or of the stream itself: Gap), as the events of `watch` name them.
 enum class LockEventKind : quint8 {
     Found,
     Acquired,

@@ -47,7 +47,7 @@ enum class LockState : quint8 {
     Quorum, ///< of independent masters: enough of them name the same holder
     Minority, ///< too few do or could: nobody holds it, whatever a client believes
 };
-/// `held`, `no_ttl`, `due`, `stale`, `quorum`, `minority`: the contract's JSON.
+/// `held`, `no_ttl`, `due`, `stale`, `quorum`, `minority`: the JSON field `state`.
 [[nodiscard]] QLatin1StringView lockStateName(LockState state);
 [[nodiscard]] QLatin1StringView lockModeName(LockMode mode);
 

@@ -26,7 +26,7 @@ struct Endpoint {
     /// endpoint names (Sentinel, slots, MOVED, ASK) has the same.
     QString via {};
 
-    /// `host:port`, `[v6]:port` or the path: the `node` of the contract's JSON. Behind a tunnel ` via TUNNEL` follows,
+    /// `host:port`, `[v6]:port` or the path: the JSON field `node`. Behind a tunnel ` via TUNNEL` follows,
     /// for 127.0.0.1 is another server on each host.
     [[nodiscard]] QString text() const;
     /// The URI option that selects the tunnel: `ssh=…` or `kube=…`; empty without a tunnel.
@@ -53,7 +53,7 @@ struct SandboxOptions {
     friend bool operator==(const SandboxOptions&, const SandboxOptions&) = default;
 };
 
-/// Everything that one connection URI says (contract, section 1). A value; its text forms never show the password.
+/// Everything that one connection URI says. A value; its text forms never show the password.
 struct ConnectionSpec {
     Topology topology = Topology::Standalone;
     LinkKind link = LinkKind::Tcp;
@@ -100,11 +100,11 @@ struct ConnectionSpec {
     friend bool operator==(const ConnectionSpec&, const ConnectionSpec&) = default;
 };
 
-/// Reads the forms of the contract, and those that other programs and services hand out, as pastedaddress.h and the
-/// options in connectionuri.cpp have them. User and password are percent-decoded; an `@` inside a password may stand
-/// unencoded (the last `@` before the first `/` after it ends the user information); `***` stands for a password that
-/// is not told. Errors: Usage, naming the part that is wrong and how it is written here, and never quoting the
-/// password.
+/// Reads the forms in docs/reference/connections.md, and those that other programs and services hand out, as
+/// pastedaddress.h and the options in connectionuri.cpp have them. User and password are percent-decoded; an `@` inside
+/// a password may stand unencoded (the last `@` before the first `/` after it ends the user information); `***` stands
+/// for a password that is not told. Errors: Usage, naming the part that is wrong and how it is written here, and never
+/// quoting the password.
 [[nodiscard]] Result<ConnectionSpec> parseConnectionUri(const QString& uri);
 /// One address, or several with blanks between them: the independent masters of one quorum. Errors: as above.
 [[nodiscard]] Result<QList<ConnectionSpec>> parseConnectionUris(const QString& text);

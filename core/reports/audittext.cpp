@@ -149,7 +149,7 @@ QByteArray restoreResultToJson(const RestoreResult& result)
     if (!result.nodes.isEmpty())
         writeNodes(json, auditNodes(result));
     QByteArray text = json.take();
-    // errorToJson() is the contract's form of an error: an object with the one field that belongs here.
+    // errorToJson() returns an object with the one field that belongs here.
     const QByteArray error = result.error ? errorToJson(*result.error) : QByteArray("{\"error\":null}");
     return text + ',' + error.mid(1);
 }

@@ -59,7 +59,7 @@ QList<OwnerHint> hintsOf(FamilyId family, bool hasToken, const QByteArray& token
     return hasToken ? FamilyRegistry::instance().ownerHints(family, token) : QList<OwnerHint>();
 }
 
-QLatin1StringView contractState(const LockRecord& record)
+QLatin1StringView jsonStateOf(const LockRecord& record)
 {
     const LockState alive = record.extras->votes ? LockState::Quorum : LockState::Held;
     return lockStateName(record.state == LockState::Due ? alive : record.state);
@@ -274,7 +274,7 @@ void writeLockFields(
     writeTimes(json, record, now);
     const std::optional<qint64> fence = record.hasToken && !isPast ? fenceOfToken(record.token) : std::nullopt;
     writeQueue(json, countOrNull(record.extras->waiters), isPast ? past->holder.fence : fence);
-    json.field("state", contractState(record));
+    json.field("state", jsonStateOf(record));
     writeVotes(json, record.extras->votes.get(), common, isPast);
     writeSuspicions(json, record, now);
     writeVerdict(json, record, now.steady);

@@ -14,13 +14,11 @@ namespace lockscope {
 
 struct FactSheet;
 
-// The JSON of the contract (section 3), one place for the CLI, the clipboard and exports. The forms that answer bytes
+// The JSON of docs/reference/json.md, one place for the CLI, the clipboard and exports. The forms that answer bytes
 // are one compact document without a line end and are written in one sweep; the others are the same thing as an object.
 
-/// One lock as it stands now. Field names and meanings are the contract's, and on top `renewal_period_ms` (null: no
-/// rhythm was seen), `last_renewal`, `missed_beats`, and `suspicions`, `[{kind, score, evidence}]`, the strongest
-/// first; of what is doubted also `verdict` (`possible`, or `lock`) and `doubt`; a lock whose deadline has just passed
-/// and is being asked about is still `held`, with nothing left.
+/// One lock as it stands now. A lock whose deadline has just passed and is being read again is still `held`, with
+/// nothing left.
 [[nodiscard]] QJsonObject lockToJson(const LockRecord& record, const WatchStatus& status, const Clock& clock);
 /// `{"locks":[…],"server":{…},"possible":…,"unreadable":…,"unreadable_keys":[…],"dbs_left_out":[…],
 /// "dbs_with_keys":[{db, keys}…],"taken_at":…}` in pieces of moderate size; the completeness of the picture stands in
@@ -32,7 +30,7 @@ void writeSnapshotJson(
 /// The same of a moment of the past: `token` is null and `token_fingerprint` stands beside it. On top `as_of`,
 /// `complete`, and `gap` (`{since, until, reason}` or null), where nothing, or not all, was recorded.
 void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const std::optional<Coverage>& coverage = {});
-/// The contract's fields, and on top `source` (`notification`, `tracking`, `verify`, `pass`) and `certain`: false where
+/// One event of `watch`, including `source` (`notification`, `tracking`, `verify`, `pass`) and `certain`: false where
 /// `event` is a conclusion, for a read found the lock gone or in other hands and nobody said how that came.
 /// `isPast`: it comes out of a recording; `token` is null, and `token_fingerprint` stands beside it.
 [[nodiscard]] QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool isPast = false);

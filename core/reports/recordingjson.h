@@ -6,7 +6,7 @@
 
 namespace lockscope {
 
-// The JSON of what a recording tells (contract, section 6).
+// The JSON of what a recording tells (docs/reference/json.md).
 
 /// `{"since":…,"until":…,"reason":…}`; null: none. A time that nobody knows is null.
 void writeGap(JsonWriter& json, const char* name, const std::optional<RecordedGap>& gap);

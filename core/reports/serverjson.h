@@ -28,7 +28,7 @@ void writeFamily(JsonWriter& json, FamilyId family);
 void writeToken(JsonWriter& json, const char* name, bool known, const QByteArray& token);
 /// Names as text; one that is no UTF-8 as an object of its own.
 void writeKeys(JsonWriter& json, const char* name, const QList<QByteArray>& keys);
-/// Nothing for what never ends; never more than the contract's largest.
+/// Nothing for what never ends; never more than maximumTtlMs.
 [[nodiscard]] std::optional<qint64> ttlOrNull(qint64 ttlMs);
 /// What diagnose() makes of it, for programs: `trouble` and `commands`.
 void writeTrouble(JsonWriter& json, const Error& error);

@@ -88,7 +88,7 @@ bool isExcepted(const QString& path, const QString& word)
         { QStringLiteral("core/base/platform/childprocess"), QStringLiteral("waitFor") },
         // Runs ps where there is no /proc.
         { QStringLiteral("core/base/platform/processtree"), QStringLiteral("waitFor") },
-        // Blocks by contract; the window calls it in a worker thread.
+        // Blocks by design; the window calls it in a worker thread.
         { QStringLiteral("core/connections/passwordcommand"), QStringLiteral("waitFor") },
         { QStringLiteral("core/redis/kube/kubectl"), QStringLiteral("waitFor") },
         // Runs once the event loop has ended: background work may still read the application's translations.

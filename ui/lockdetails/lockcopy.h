@@ -11,7 +11,7 @@ namespace lockscope {
 /// Commands for a shell that look at the lock and, where its library is known, release it as that would while the token
 /// still holds it; no password in them.
 [[nodiscard]] QString lockRedisCliText(const LockRecord& record, const WatchStatus& status);
-/// The lock as the contract's JSON, indented.
+/// The lock as the JSON of `list`, indented.
 [[nodiscard]] QString lockJsonText(const LockRecord& record, const WatchStatus& status, const Clock& clock);
 
 } // namespace lockscope

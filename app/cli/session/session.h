@@ -103,7 +103,7 @@ public:
     /// Replaces the status lines on standard error, if that is a terminal and --quiet is not given; see statusarea.h.
     /// Empty text erases the lines, and so does any other output.
     void showStatus(const QString& text);
-    /// The error in the contract's form; answers its exit status. An interruption is said by its status alone.
+    /// Prints the error, as text or JSON, and returns its exit status. An interruption has only a status.
     [[nodiscard]] int report(const Error& error);
     /// Why standard output could not be written, if that is an error.
     [[nodiscard]] const std::optional<Error>& outputError() const { return m_outputError; }

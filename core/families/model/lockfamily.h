@@ -47,7 +47,7 @@ struct LockReading {
 
 /// Something that a token tells of its holder.
 struct OwnerHint {
-    QByteArray name; ///< `host`, `pid`, `thread`, `created_at`, `uuid`…: the contract's `owner` fields
+    QByteArray name; ///< `host`, `pid`, `thread`, `created_at`, `uuid`…: the fields of `owner` in JSON
     QString value;
     const char* rule = ""; ///< which rule decoded it
 };
@@ -93,7 +93,7 @@ enum class EventMeaning : quint8 {
 };
 
 /// A script that this library sends, by the SHA1 of its text: found in the server's script cache it proves that the
-/// library has been here (lock-families reference, section 1.4).
+/// library has been here.
 struct ScriptFingerprint {
     const char* sha1 = ""; ///< 40 lower-case hexadecimal digits
     const char* script = ""; ///< `acquire`, `release`…
@@ -134,7 +134,7 @@ struct FamilyFacts {
 class LockFamily {
 public:
     virtual ~LockFamily() = default;
-    [[nodiscard]] virtual QLatin1StringView name() const = 0; ///< `plain`: the contract's `family`
+    [[nodiscard]] virtual QLatin1StringView name() const = 0; ///< `plain`: the JSON field `family`
     [[nodiscard]] virtual FamilyFacts facts() const = 0;
     /// The only type of keys that it has to be asked about; nothing: all. Never changes.
     [[nodiscard]] virtual std::optional<KeyType> keyType() const { return {}; }

@@ -9,7 +9,7 @@ struct ProgramReport;
 
 class JsonWriter;
 
-/// The report as the contract's section 4 has it, with more beside: latencies in ms, times in ms since the start of the
+/// The report of `stress --json`: latencies in ms, times in ms since the start of the
 /// load. `withHistory`: the whole bundle, with samples, lanes and operations; without it, what a pipe wants.
 [[nodiscard]] QByteArray stressReportToJson(const StressReport& report, bool withHistory);
 /// `checks`, as a member of the object that is open.

@@ -135,7 +135,7 @@ struct ServerStatus {
 
 /// One server of the deployment, over all its watched databases.
 struct NodeStatus : ServerStatus {
-    QString name; ///< `host:port` or socket path: the contract's `node`; after a failover that of the new master
+    QString name; ///< `host:port` or socket path: `node` in JSON; after a failover that of the new master
     QByteArray flavour;
     QByteArray version;
     QByteArray role; ///< as the server says of itself

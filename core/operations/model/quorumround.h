@@ -15,7 +15,7 @@ namespace lockscope {
 /// More than half of so many masters.
 [[nodiscard]] constexpr qsizetype quorumOf(qsizetype masters) { return masters / 2 + 1; }
 
-/// As the contract and people know them: `host:port` or the socket path of each.
+/// The names in JSON and messages: `host:port` or the socket path of each.
 [[nodiscard]] QStringList nodeNames(const QList<Connection*>& masters);
 
 /// What one master answered in a round.

@@ -22,7 +22,7 @@ struct MasterNode {
     ConnectionSpec spec;
     QByteArray id; ///< the cluster's own name of the node; else empty
 
-    /// `host:port` or the socket path: the contract's `node`.
+    /// `host:port` or the socket path: the JSON field `node`.
     [[nodiscard]] QString name() const { return spec.endpoint().text(); }
     friend bool operator==(const MasterNode&, const MasterNode&) = default;
 };

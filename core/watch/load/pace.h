@@ -7,7 +7,7 @@
 
 namespace lockscope {
 
-/// How hard a listing may press the server (contract, section 1; redis-facts 4.2).
+/// How hard a listing may press the server (docs/reference/server-load.md).
 enum class Pace : quint8 { Auto, Gentle, Full };
 
 /// `auto`, `gentle`, `full`; empty counts as auto.

@@ -19,7 +19,7 @@ struct ScanStep {
     Milliseconds pause { 0 };
 };
 
-/// What the calls so far say. All others wait while the server works on one (redis-facts 4.1, 4.2).
+/// What the calls so far say. All others wait while the server works on one.
 struct ScanTimes {
     SteadyTime::duration last {}; ///< from the call to its answer; zero before the first one
     SteadyTime::duration calmest {}; ///< of this walk: the way to the server, mostly

@@ -194,7 +194,7 @@ void CliHelpTest::anOptionTakesAValueInAllCommandsOrInNone()
     const auto check = [&takesValue](const std::vector<Option>& options, QByteArrayView ofCommand = {}) {
         for (const Option& option : options) {
             const bool takes = option.value[0] != '\0';
-            // `families --check FILE` and `alerts --check` are in the contract; the first is meant before a command.
+            // `families --check FILE` and `alerts --check` are in the manual; the first is meant before a command.
             if (ofCommand == "alerts" && QByteArrayView(option.name) == "check")
                 continue;
             QVERIFY2(takesValue.value(QString::fromLatin1(option.name), takes) == takes, option.name);

@@ -34,7 +34,7 @@ private Q_SLOTS:
     void optionsReachTheirPlaces();
     void optionsMayStandBeforeTheCommand();
     void whatFollowsTheDashesBelongsToTheChild();
-    void passwordsComeFromWhereTheContractSays();
+    void passwordsComeFromWhereTheManualSays();
     void aPasswordOfStandardInputIsForAllMasters();
 };
 
@@ -332,7 +332,7 @@ void CommandLineTest::whatFollowsTheDashesBelongsToTheChild()
     QCOMPARE(odd->command->invocation().key(), QByteArray("--odd"));
 }
 
-void CommandLineTest::passwordsComeFromWhereTheContractSays()
+void CommandLineTest::passwordsComeFromWhereTheManualSays()
 {
     const auto password = [](const QString& uri) {
         const auto parsed = parseCommandLine({ QStringLiteral("list"), QStringLiteral("--uri"), uri });

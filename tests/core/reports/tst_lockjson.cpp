@@ -53,7 +53,7 @@ QJsonObject parsed(const QByteArray& text) { return QJsonDocument::fromJson(text
 class LockJsonTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aLockHasEveryFieldOfTheContract();
+    void aLockHasEveryFieldOfTheManual();
     void fieldsFollowTheRecord_data();
     void fieldsFollowTheRecord();
     void bytesThatAreNoTextComeInBase64();
@@ -71,7 +71,7 @@ private Q_SLOTS:
     void errorsHaveCodeMessageAndHint();
 };
 
-void LockJsonTest::aLockHasEveryFieldOfTheContract()
+void LockJsonTest::aLockHasEveryFieldOfTheManual()
 {
     const QJsonObject json = lockToJson(exampleLock(), exampleStatus(), standingClock);
     const QJsonObject expected {

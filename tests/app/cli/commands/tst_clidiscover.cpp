@@ -15,7 +15,7 @@ class CliDiscoverTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
-    void jsonIsWhatTheContractSays();
+    void jsonIsWhatTheManualSays();
     void jsonTellsWhatIsNoText();
     void theTableShowsHowToGoOn();
     void whatItProposesFindsTheLocks();
@@ -54,7 +54,7 @@ void CliDiscoverTest::init()
         m_cli->ask({ "SET", "cache:" + QByteArray::number(i), "some cached text", "EX", "600" });
 }
 
-void CliDiscoverTest::jsonIsWhatTheContractSays()
+void CliDiscoverTest::jsonIsWhatTheManualSays()
 {
     const CliResult result = run(QStringLiteral("discover --json"));
     QCOMPARE(result.status, 0);

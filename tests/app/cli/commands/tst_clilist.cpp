@@ -16,7 +16,7 @@ class CliListTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
-    void jsonIsWhatTheContractSays();
+    void jsonIsWhatTheManualSays();
     void jsonTellsKeysThatAreNoText();
     void matchNarrowsTheList();
     void theTableIsAlignedAndEscaped();
@@ -54,7 +54,7 @@ void CliListTest::init()
     m_cli->ask({ "HSET", "lock:hash", "f", "v" });
 }
 
-void CliListTest::jsonIsWhatTheContractSays()
+void CliListTest::jsonIsWhatTheManualSays()
 {
     const CliResult result = run(QStringLiteral("list --json --match lock:*"));
     QCOMPARE(result.status, 0);
