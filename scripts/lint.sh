@@ -12,9 +12,9 @@ includes_checked=36c4da0a # files that are unchanged since this commit are not c
 git cat-file -e "$baseline^{commit}" || { echo "lint.sh: commit $baseline is missing; fetch the full history" >&2 && exit 2; }
 
 # A moved file keeps its name and stays exempt, however much its includes changed: git's rename detection would miss small files.
-# At the baseline, core/memory was part of core/deployment.
+# At the baseline, core/memory was part of core/deployment, and core/errors of core/base.
 new_files() {
-    awk -F / '{ module = ($2 == "memory" ? "deployment" : $2) }
+    awk -F / '{ module = ($2 == "memory" ? "deployment" : $2 == "errors" ? "base" : $2) }
         { name = $1 "/" ($1 == "tests" || NF < 3 ? "" : module) "/" $NF } NR == FNR { old[name]; next } !(name in old)' \
         <(git ls-tree -r --name-only "$baseline") <(git diff --name-only --diff-filter=A --find-renames "$baseline")
     git ls-files --others --exclude-standard

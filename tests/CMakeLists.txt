@@ -69,7 +69,7 @@ endforeach()
 
 # CI runs these under ASan and UBSan too: parsers, recordings, operations, traces and watches.
 set(sanitized_tests
-    "/tests/(fuzz|core/(recording|problems|operations|base|families|table|trace|watch))/"
+    "/tests/(fuzz|core/(recording|problems|operations|base|errors|families|table|trace|watch))/"
     "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/run.h"
 
-#include "base/errortext.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
 #include "base/version.h"
@@ -17,6 +16,7 @@
 #include "cli/session/shortkeys.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
+#include "errors/errortext.h"
 #include "sharing/sharesocket.h"
 
 #include <QLoggingCategory>

@@ -2,7 +2,6 @@
 #include "gui/application.h"
 
 #include "base/async/signalwatcher.h"
-#include "base/errortext.h"
 #include "base/platform/tuning.h"
 #include "base/text/argumentmask.h"
 #include "base/text/translations.h"
@@ -19,6 +18,7 @@
 #include "deployment/livedeployment.h"
 #include "deployment/traceflow.h"
 #include "deployment/watchsession.h"
+#include "errors/errortext.h"
 #include "families/familyfilewatcher.h"
 #include "gui/guioptions.h"
 #include "operations/heldlocks.h"

@@ -6,10 +6,10 @@
 #include "alerts/alerttext.h"
 #include "alerts/recorderalerts.h"
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/files/damagedfile.h"
 #include "base/progresslog.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -6,7 +6,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/pooledkeys.h"
 #include "assessment/problemtext.h"
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "families/lockrole.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"

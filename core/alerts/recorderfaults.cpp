@@ -2,9 +2,9 @@
 #include "alerts/recorderfaults.h"
 
 #include "alerts/alerttext.h"
-#include "base/errortext.h"
 #include "base/text/plural.h"
 #include "base/text/programtext.h"
+#include "errors/errortext.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "alerts/servervisibility.h"
 
 #include "alerts/alerttext.h"
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "locks/status/health.h"
 
 #include <algorithm>

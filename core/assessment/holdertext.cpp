@@ -3,9 +3,9 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/holderconnection.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "errors/errortext.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"

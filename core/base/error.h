@@ -6,8 +6,8 @@
 
 namespace lockscope {
 
-/// What went wrong, as far as a caller may want to branch on it. Every kind has a text and a remedy (errortext.h), a
-/// stable name for JSON and an exit status; a test walks the enumeration.
+/// What went wrong, as far as a caller may want to branch on it. Every kind has a text and a remedy
+/// (errors/errortext.h), a stable name for JSON and an exit status; a test walks the enumeration.
 enum class ErrorKind : quint8 {
     Usage, ///< the request itself makes no sense
     Resolve, ///< the host name is unknown
@@ -42,7 +42,7 @@ enum class ErrorKind : quint8 {
 };
 inline constexpr int errorKindCount = int(ErrorKind::Internal) + 1;
 
-/// What exactly is wrong with a server, or with what stands before it (diagnosis.h).
+/// What exactly is wrong with a server, or with what stands before it (errors/diagnosis.h).
 enum class Trouble : quint8;
 
 /// What an error's kind does not tell, but a caller or the advice depends on. It changes no name and no exit code.

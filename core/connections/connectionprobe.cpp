@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionprobe.h"
 
-#include "base/errortext.h"
 #include "connections/savedconnections.h"
+#include "errors/errortext.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/linkoptions.h"
 #include "redis/topology/sentinelspec.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/probeadvice.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "connections/savedconnections.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/certificatefault.h"
 #include "redis/link/sshdestination.h"

@@ -2,7 +2,7 @@
 #include "deployment/alerttracer.h"
 
 #include "assessment/observation.h"
-#include "base/errortext.h"
+#include "errors/errortext.h"
 
 namespace lockscope {
 

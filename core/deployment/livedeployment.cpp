@@ -2,7 +2,6 @@
 #include "deployment/livedeployment.h"
 
 #include "base/async/plainthread.h"
-#include "base/errortext.h"
 #include "base/files/filefollower.h"
 #include "base/logging.h"
 #include "base/progresslog.h"
@@ -13,6 +12,7 @@
 #include "deployment/memory/lockmemory.h"
 #include "deployment/problemkeeper.h"
 #include "deployment/traceservice.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "memory/markfile.h"
 #include "memory/othernames.h"

@@ -5,10 +5,10 @@
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/thresholds.h"
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/deployment.h"
 #include "deployment/problemkeeper.h"
+#include "errors/errortext.h"
 
 namespace lockscope {
 

@@ -3,10 +3,10 @@
 
 #include "base/async/singleshot.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "base/platform/tuning.h"
 #include "base/text/shortkey.h"
+#include "errors/errortext.h"
 
 #include <QDateTime>
 #include <QLocale>

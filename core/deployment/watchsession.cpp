@@ -2,12 +2,12 @@
 #include "deployment/watchsession.h"
 
 #include "base/async/singleshot.h"
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/alertduty.h"
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/problemkeeper.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "locks/changes/lockprefetch.h"
 #include "memory/markfile.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/check.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/datasize.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 namespace lockscope {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyfilewatcher.h"
 
-#include "base/errortext.h"
 #include "base/files/textfile.h"
 #include "base/platform/hostsystem.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 
 #include <QFileInfo>

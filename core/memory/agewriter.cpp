@@ -2,9 +2,9 @@
 #include "memory/agewriter.h"
 
 #include "base/async/workerpool.h"
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "base/progresslog.h"
+#include "errors/errortext.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,11 +2,11 @@
 #include "memory/holdtimes.h"
 
 #include "base/async/workerpool.h"
-#include "base/errortext.h"
 #include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/logging.h"
+#include "errors/errortext.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
 #include "problems/storedservers.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/operationservice.h"
 
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "base/projection.h"
 #include "base/text/bytetext.h"
+#include "errors/errortext.h"
 #include "families/guessablevalue.h"
 #include "families/ownlocks.h"
 #include "operations/execute/askflow.h"

@@ -4,10 +4,10 @@
 #include "assessment/advice/contentiontext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "connections/suggestedcommand.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "trends/activitytext.h"
 

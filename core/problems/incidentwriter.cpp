@@ -2,9 +2,9 @@
 #include "problems/incidentwriter.h"
 
 #include "audit/auditplace.h"
-#include "base/errortext.h"
 #include "base/files/damagedfile.h"
 #include "base/logging.h"
+#include "errors/errortext.h"
 #include "problems/incidentfile.h"
 #include "problems/incidentset.h"
 

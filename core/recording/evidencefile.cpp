@@ -2,11 +2,11 @@
 #include "recording/evidencefile.h"
 
 #include "assessment/evidencejson.h"
-#include "base/errortext.h"
 #include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
+#include "errors/errortext.h"
 
 #include <QFileInfo>
 

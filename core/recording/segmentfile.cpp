@@ -2,10 +2,10 @@
 #include "recording/segmentfile.h"
 
 #include "base/async/workahead.h"
-#include "base/diagnosis.h"
 #include "base/files/savefile.h"
 #include "base/lookup.h"
 #include "base/platform/filesystem.h"
+#include "errors/diagnosis.h"
 #include "recording/packedbytes.h"
 #include "recording/recordertroubles.h"
 #include "recording/recordinghead.h"

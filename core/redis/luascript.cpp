@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/luascript.h"
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QCryptographicHash>

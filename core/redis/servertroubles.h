@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "redis/link/connection.h"
 
 namespace lockscope {

@@ -2,9 +2,9 @@
 #include "reports/audittext.h"
 
 #include "base/clock.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "errors/errortext.h"
 #include "operations/restore/publicentry.h"
 #include "reports/csvfield.h"
 #include "reports/lockjson.h"

@@ -2,7 +2,7 @@
 #include "reports/auditwords.h"
 
 #include "audit/auditentry.h"
-#include "base/errortext.h"
+#include "errors/errortext.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/errortext.h"
 #include "base/text/jsonwriter.h"
+#include "errors/errortext.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/releasereport.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
 #include "reports/csvfield.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/serverjson.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "locks/status/coverage.h"
 #include "locks/status/listenmode.h"

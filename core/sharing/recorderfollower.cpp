@@ -2,8 +2,8 @@
 #include "sharing/recorderfollower.h"
 
 #include "base/async/singleshot.h"
-#include "base/errortext.h"
 #include "deployment/deployment.h"
+#include "errors/errortext.h"
 #include "memory/recall.h"
 #include "sharing/recorderclient.h"
 #include "sharing/sharingtext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/nodewatcher.h"
 
-#include "base/diagnosis.h"
 #include "connections/observedserver.h"
+#include "errors/diagnosis.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/linkoptions.h"
 #include "redis/serverprobe.h"

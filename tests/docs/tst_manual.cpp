@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/errortext.h"
 #include "cli/commandline.h"
 #include "cli/run.h"
 #include "cli/session/sharedoptions.h"
+#include "errors/errortext.h"
 #include "support/buildpaths.h"
 #include "support/testsupport.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/groupfixture.h"
 
-#include "base/errortext.h"
+#include "errors/errortext.h"
 
 #include <QRandomGenerator>
 #include <QSignalSpy>

@@ -3,8 +3,8 @@
 
 // Checks of text output that name an error kind, a trouble or the facts of a message instead of quoting its wording.
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 #include <QRegularExpression>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/errortext.h"
 #include "base/result.h"
+#include "errors/errortext.h"
 
 #include <QTest>
 

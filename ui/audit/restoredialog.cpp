@@ -2,7 +2,6 @@
 #include "audit/restoredialog.h"
 
 #include "audit/auditlabels.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/sentacts.h"
@@ -13,6 +12,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/taborder.h"
+#include "errors/errortext.h"
 #include "operations/release/releasechallenge.h"
 #include "operations/typedconfirmation.h"
 #include "reports/audittext.h"

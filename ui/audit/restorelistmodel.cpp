@@ -2,11 +2,11 @@
 #include "audit/restorelistmodel.h"
 
 #include "audit/auditlabels.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/style/icons.h"
 #include "common/widgets/plaintip.h"
 #include "deployment/restorebatch.h"
+#include "errors/errortext.h"
 
 namespace lockscope {
 

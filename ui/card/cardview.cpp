@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "card/cardview.h"
 
-#include "base/errortext.h"
 #include "base/text/cellwidth.h"
 #include "card/factrows.h"
 #include "card/holdstepview.h"
@@ -18,6 +17,7 @@
 #include "common/widgets/separatorline.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
+#include "errors/errortext.h"
 #include "reports/facts/facttext.h"
 
 #include <QCoreApplication>

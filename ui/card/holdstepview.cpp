@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "card/holdstepview.h"
 
-#include "base/errortext.h"
 #include "card/factrows.h"
 #include "common/livetext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "errors/errortext.h"
 
 #include <QGridLayout>
 #include <utility>

@@ -4,7 +4,6 @@
 #include "base/config/confreader.h"
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
@@ -12,6 +11,7 @@
 #include "base/text/addresssecrets.h"
 #include "base/text/truthword.h"
 #include "connections/kubeaccess.h"
+#include "errors/errortext.h"
 #include "operations/model/safetysettings.h"
 
 #include <QCoreApplication>

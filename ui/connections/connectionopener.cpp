@@ -2,11 +2,11 @@
 #include "connections/connectionopener.h"
 
 #include "base/async/workerpool.h"
-#include "base/errortext.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/masterpasswords.h"
 #include "connections/passwordcommand.h"
 #include "connections/secretstore.h"
+#include "errors/errortext.h"
 
 #include <algorithm>
 

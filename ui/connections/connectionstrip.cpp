@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionstrip.h"
 
-#include "base/errortext.h"
 #include "base/text/plural.h"
 #include "common/presentation.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
+#include "errors/errortext.h"
 
 #include <QFileInfo>
 

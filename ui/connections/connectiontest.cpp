@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectiontest.h"
 
-#include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
@@ -10,6 +9,7 @@
 #include "common/widgets/plaintip.h"
 #include "connections/kubeaccess.h"
 #include "connections/wrappingdelegate.h"
+#include "errors/errortext.h"
 
 #include <QHeaderView>
 #include <QTreeWidget>

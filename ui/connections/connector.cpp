@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connector.h"
 
-#include "base/diagnosis.h"
 #include "common/session.h"
 #include "common/settings.h"
 #include "common/widgets/environmentstrip.h"
@@ -12,6 +11,7 @@
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
+#include "errors/diagnosis.h"
 #include "memory/markfile.h"
 #include "operations/heldlocksquestion.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/linkmessage.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "common/locktext.h"
 #include "common/widgets/messagestrip.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 #include <QCoreApplication>
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/passwordform.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "common/presentation.h"
 #include "common/style/buttonroles.h"
 #include "common/style/characterwidth.h"
@@ -10,6 +8,8 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/tonelabel.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 #include <QEvent>
 #include <QFormLayout>

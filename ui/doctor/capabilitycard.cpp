@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/capabilitycard.h"
 
-#include "base/errortext.h"
 #include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "doctor/findingcard.h"
+#include "errors/errortext.h"
 #include "reports/doctorreporttext.h"
 
 #include <QGridLayout>

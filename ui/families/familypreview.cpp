@@ -3,7 +3,6 @@
 
 #include "base/async/singleshot.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/style/icons.h"
@@ -12,6 +11,7 @@
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
+#include "errors/errortext.h"
 #include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 #include "families/model/serialisedtext.h"

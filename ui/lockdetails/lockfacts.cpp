@@ -2,9 +2,9 @@
 #include "lockdetails/lockfacts.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "errors/errortext.h"
 #include "families/model/lockholders.h"
 #include "families/model/serialisedtext.h"
 #include "locks/evidence/lockidle.h"

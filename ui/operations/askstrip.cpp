@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/askstrip.h"
 
-#include "base/errortext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "deployment/deployment.h"
+#include "errors/errortext.h"
 
 #include <QLabel>
 #include <QPushButton>

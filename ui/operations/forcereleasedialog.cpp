@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasedialog.h"
-#include "base/errortext.h"
 #include "common/sessiontrace.h"
+#include "errors/errortext.h"
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"

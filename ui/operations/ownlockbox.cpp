@@ -2,12 +2,12 @@
 #include "operations/ownlockbox.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
+#include "errors/errortext.h"
 #include "operations/durationedit.h"
 
 #include <QCheckBox>

@@ -2,9 +2,9 @@
 #include "operations/releasetext.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "errors/errortext.h"
 #include "operations/release/acttext.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,6 @@
 
 #include "assessment/card/cardsentences.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "card/factrows.h"
 #include "common/keyfacts.h"
@@ -16,6 +15,7 @@
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
 #include "deployment/problemwatch.h"
+#include "errors/errortext.h"
 #include "families/model/ownerhints.h"
 #include "families/model/serialisedtext.h"
 #include "operations/holderpicker.h"

@@ -2,9 +2,9 @@
 #include "past/pasttext.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
+#include "errors/errortext.h"
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 

@@ -2,13 +2,13 @@
 #include "past/recordingsign.h"
 
 #include "base/async/singleshot.h"
-#include "base/errortext.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/style/icons.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "errors/errortext.h"
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/runview.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
@@ -11,6 +10,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
+#include "errors/errortext.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresscommandline.h"
 #include "lab/report/stressoutcome.h"

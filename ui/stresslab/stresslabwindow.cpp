@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/stresslabwindow.h"
 
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/clipboard.h"
@@ -16,6 +15,7 @@
 #include "common/widgets/savedialog.h"
 #include "common/widgets/separatorline.h"
 #include "common/widgets/viewsetup.h"
+#include "errors/errortext.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"

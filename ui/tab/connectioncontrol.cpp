@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/connectioncontrol.h"
 
-#include "base/diagnosis.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/widgets/environmentstrip.h"
@@ -15,6 +14,7 @@
 #include "connections/passwordform.h"
 #include "connections/savedconnections.h"
 #include "doctor/rightsprobe.h"
+#include "errors/diagnosis.h"
 #include "operations/armdialog.h"
 #include "tab/bannerarea.h"
 #include "tab/framedwindows.h"

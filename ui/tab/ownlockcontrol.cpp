@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/ownlockcontrol.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/widgets/messagestrip.h"
+#include "errors/errortext.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"

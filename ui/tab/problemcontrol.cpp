@@ -2,7 +2,6 @@
 #include "tab/problemcontrol.h"
 
 #include "base/async/workerpool.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "common/keyfacts.h"
 #include "common/session.h"
@@ -12,6 +11,7 @@
 #include "common/widgets/savedialog.h"
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
+#include "errors/errortext.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "base/durationtext.h"
 #include "base/randomtoken.h"
 #include "base/text/bytetext.h"
@@ -14,6 +13,7 @@
 #include "cli/session/shortkeys.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
+#include "errors/diagnosis.h"
 #include "families/ownlockplan.h"
 #include "locks/fencing.h"
 #include "operations/model/leftovernote.h"

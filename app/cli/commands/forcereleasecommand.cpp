@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/config/typedmoment.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
@@ -22,6 +21,7 @@
 #include "deployment/followedaddress.h"
 #include "deployment/lockrelease.h"
 #include "deployment/restorebatch.h"
+#include "errors/errortext.h"
 #include "locks/status/omissiontext.h"
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"

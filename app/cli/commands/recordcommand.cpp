@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/callat.h"
-#include "base/errortext.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/metricspage.h"
 #include "cli/commands/recordeddeployment.h"
 #include "cli/session/sharedoptions.h"
+#include "errors/errortext.h"
 #include "memory/recordingplace.h"
 #include "sharing/shareserver.h"
 

@@ -2,12 +2,12 @@
 #include "cli/commands/recordeddeployment.h"
 
 #include "base/async/singleshot.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "cli/session/sharedoptions.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/kubeaccess.h"
 #include "deployment/followedaddress.h"
+#include "errors/errortext.h"
 #include "memory/recordingplace.h"
 
 #include <algorithm>

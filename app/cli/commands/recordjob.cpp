@@ -3,13 +3,13 @@
 
 #include "alerts/hookcommand.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "base/text/plural.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/options/commandtarget.h"
 #include "deployment/problemkeeper.h"
+#include "errors/errortext.h"
 #include "families/familyfilewatcher.h"
 
 namespace lockscope::cli {

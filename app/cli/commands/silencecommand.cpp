@@ -4,9 +4,9 @@
 
 #include "alerts/silencematch.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/session/remoterecorder.h"
+#include "errors/errortext.h"
 
 #include <QHostInfo>
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/randomtoken.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
@@ -11,6 +10,7 @@
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
+#include "errors/errortext.h"
 #include "locks/fencing.h"
 #include "reports/coveragejson.h"
 

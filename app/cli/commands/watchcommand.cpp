@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/callat.h"
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/jsonwriter.h"
 #include "base/text/plural.h"
@@ -14,6 +12,8 @@
 #include "cli/session/sharedoptions.h"
 #include "cli/tui/lockboard.h"
 #include "cli/tui/pastplayer.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "locks/changes/lockmirror.h"
 #include "locks/status/coverage.h"
 #include "locks/status/omissiontext.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/output/granttext.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "errors/errortext.h"
 
 namespace lockscope::cli {
 

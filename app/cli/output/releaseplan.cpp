@@ -3,12 +3,12 @@
 #include "cli/output/clitext.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/releaseimpact.h"
 #include "cli/output/texttable.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "operations/model/actanswer.h"

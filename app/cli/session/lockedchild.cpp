@@ -2,8 +2,8 @@
 #include "cli/session/lockedchild.h"
 #include "cli/output/clitext.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "operations/model/leftovernote.h"
 
 #include <csignal>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/pastoptions.h"
 
-#include "base/diagnosis.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/remoterecorder.h"
 #include "connections/observedserver.h"
+#include "errors/diagnosis.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
 

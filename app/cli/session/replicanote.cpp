@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/replicanote.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 namespace lockscope::cli {
 

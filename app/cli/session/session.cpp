@@ -5,8 +5,6 @@
 #include "cli/session/savedproduction.h"
 
 #include "base/async/callat.h"
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/platform/descriptors.h"
 #include "base/text/bytetext.h"
 #include "cli/options/commandtarget.h"
@@ -17,6 +15,8 @@
 #include "cli/session/progress.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/followedaddress.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "memory/recall.h"
 #include "reports/lockjson.h"
 

@@ -2,10 +2,10 @@
 #include "cli/tui/boardtexts.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 #include "cli/tui/boardcolumns.h"
+#include "errors/errortext.h"
 #include "locks/status/health.h"
 
 #include <QDateTime>

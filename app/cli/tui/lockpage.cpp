@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tui/lockpage.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/linebreaks.h"
@@ -9,6 +8,7 @@
 #include "cli/output/releaseplan.h"
 #include "cli/tui/boardcolumns.h"
 #include "deployment/search/similarnames.h"
+#include "errors/errortext.h"
 #include "operations/release/acttext.h"
 #include "reports/cautiontext.h"
 #include "reports/countertext.h"

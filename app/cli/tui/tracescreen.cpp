@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tui/tracescreen.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/linebreaks.h"
 #include "cli/tui/boardcolumns.h"
 #include "deployment/traceflow.h"
+#include "errors/errortext.h"
 #include "reports/tracetext.h"
 
 #include <algorithm>

@@ -15,10 +15,10 @@
 #include "assessment/results/sameproblem.h"
 #include "assessment/results/urgency.h"
 #include "assessment/thresholds.h"
-#include "base/errortext.h"
 #include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "errors/errortext.h"
 #include "families/separatelocks.h"
 
 #include <QSet>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/rules/periodrules.h"
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 
 namespace lockscope::rules {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/damagedfile.h"
 
-#include "base/errortext.h"
 #include "base/logging.h"
 
 #include <QCoreApplication>
@@ -30,7 +29,7 @@ Status preserveUnreadFile(const QString& path, const Error& readError)
         return {};
 
     return setDamagedFileAside(path).map([&readError](const QString& aside) {
-        const QString cause = readError.detail.isEmpty() ? errorMessage(readError) : readError.detail;
+        const QString cause = readError.detail.isEmpty() ? QString(errorName(readError.kind)) : readError.detail;
         qCWarning(logDeployment).noquote() << QCoreApplication::translate("lockscope::DamagedFile",
             "A stored file cannot be read (%1). Lockscope has renamed it to %2, and starts a new file.")
                                                   .arg(cause, aside);

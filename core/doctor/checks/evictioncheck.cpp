@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "base/text/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "errors/diagnosis.h"
 
 #include <algorithm>
 

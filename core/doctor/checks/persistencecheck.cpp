@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "errors/diagnosis.h"
 
 namespace lockscope {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programtester.h"
 
-#include "base/errortext.h"
 #include "base/lookup.h"
 #include "base/text/programtext.h"
+#include "errors/errortext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyexamination.h"

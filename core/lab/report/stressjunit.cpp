@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stressjunit.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "errors/errortext.h"
 #include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stressprogramtext.h"

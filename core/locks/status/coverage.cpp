@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/status/coverage.h"
 
-#include "base/errortext.h"
 #include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "errors/errortext.h"
 #include "locks/status/watchstatus.h"
 
 #include <QCoreApplication>

@@ -2,9 +2,9 @@
 #include "locks/status/listentext.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/datasize.h"
 #include "base/text/programtext.h"
+#include "errors/errortext.h"
 
 #include <QCoreApplication>
 

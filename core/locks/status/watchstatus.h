@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/clock.h"
-#include "base/diagnosis.h"
 #include "base/lookup.h"
+#include "errors/diagnosis.h"
 #include "locks/lockrecord.h"
 #include "locks/status/listenmode.h"
 #include "locks/status/possiblelock.h"

@@ -3,11 +3,11 @@
 
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
-#include "base/errortext.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
 #include "base/text/processname.h"
 #include "base/text/truthword.h"
+#include "errors/errortext.h"
 #include "operations/model/operationtext.h"
 #include "operations/model/safetysettings.h"
 

@@ -2,8 +2,8 @@
 #include "operations/execute/lockrouter.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
 #include "base/text/processname.h"
+#include "errors/diagnosis.h"
 #include "locks/evidence/clientlist.h"
 #include "operations/execute/sidekeyscript.h"
 #include "operations/model/operationtext.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/locktarget.h"
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "families/ownlocks.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/actflow.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/quorumverdict.h"
 
-#include "base/diagnosis.h"
-#include "base/errortext.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/operationtext.h"
 

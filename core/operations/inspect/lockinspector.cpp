@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/lockinspector.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "errors/errortext.h"
 #include "families/fingerprintprobe.h"
 #include "families/model/countednumber.h"
 #include "families/model/elements.h"

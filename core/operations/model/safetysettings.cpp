@@ -3,10 +3,10 @@
 
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
-#include "base/errortext.h"
 #include "base/files/textfile.h"
 #include "base/platform/hostsystem.h"
 #include "base/text/closestword.h"
+#include "errors/errortext.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

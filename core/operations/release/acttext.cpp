@@ -2,9 +2,9 @@
 #include "operations/release/acttext.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "families/model/serialisedtext.h"
 #include "families/model/tokenshape.h"

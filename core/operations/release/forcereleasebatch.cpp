@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/forcereleasebatch.h"
 
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "families/guessablevalue.h"
 #include "families/model/ownerfield.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/foreignhold.h"
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/oldvaluereader.h"
 #include "operations/model/serveridentity.h"

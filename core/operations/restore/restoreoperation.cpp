@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/restoreoperation.h"
 
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "operations/model/quorumround.h"
 #include "redis/luascript.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/restoretask.h"
 
-#include "base/errortext.h"
 #include "base/logging.h"
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerfield.h"
 #include "operations/execute/holdeffects.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/announcements/announcementfile.h"
 
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/logging.h"
 #include "base/text/jsonwriter.h"
+#include "errors/errortext.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

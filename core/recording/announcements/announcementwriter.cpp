@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/announcements/announcementwriter.h"
 
-#include "base/errortext.h"
 #include "base/files/damagedfile.h"
 #include "base/logging.h"
+#include "errors/errortext.h"
 #include "recording/announcements/announcementfile.h"
 
 #include <algorithm>

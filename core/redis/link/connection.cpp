@@ -2,8 +2,8 @@
 #include "redis/link/connection.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
 #include "base/logging.h"
+#include "errors/diagnosis.h"
 #include "redis/link/closedcommands.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/notouchmode.h"

@@ -2,8 +2,8 @@
 #include "redis/link/linkcredentials.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
 #include "base/logging.h"
+#include "errors/diagnosis.h"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 #include "redis/link/linkwaiter.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 #include "redis/link/serverlink.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
 #include "base/files/secretfile.h"
 #include "base/logging.h"
+#include "errors/diagnosis.h"
 #include "redis/kube/kubetarget.h"
 #include "redis/link/handshake.h"
 #include "redis/link/linkcredentials.h"

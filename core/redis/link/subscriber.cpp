@@ -2,7 +2,7 @@
 #include "redis/link/subscriber.h"
 
 #include "base/async/singleshot.h"
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/serverlink.h"
 

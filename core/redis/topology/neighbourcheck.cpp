@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/topology/neighbourcheck.h"
 
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "redis/link/linkoptions.h"
 #include "redis/topology/clustertopology.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/node/nodetracer.h"
 
-#include "base/diagnosis.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/randomtoken.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "redis/link/linkoptions.h"
 #include "redis/link/ownerrors.h"
 #include "redis/notouch.h"

@@ -2,8 +2,8 @@
 #include "watch/discovery/discovery.h"
 
 #include "base/async/singleshot.h"
-#include "base/errortext.h"
 #include "base/text/globpattern.h"
+#include "errors/errortext.h"
 #include "families/declared/declaredfamily.h"
 #include "families/fingerprintprobe.h"
 #include "families/heuristics/plainfamily.h"

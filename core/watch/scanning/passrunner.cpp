@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/passrunner.h"
 
-#include "base/errortext.h"
 #include "base/text/globpattern.h"
+#include "errors/errortext.h"
 #include "redis/serverfacts.h"
 #include "watch/state/storewalk.h"
 

@@ -3,8 +3,8 @@
 
 #include "base/async/singleshot.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/logging.h"
+#include "errors/errortext.h"
 #include "redis/link/linkoptions.h"
 #include "redis/link/retire.h"
 #include "redis/topology/servertopology.h"

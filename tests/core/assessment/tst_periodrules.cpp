@@ -4,7 +4,7 @@
 #include "assessment/problemtext.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "families/declared/familyfile.h"
 #include "families/lockrole.h"
 #include "families/suggestedgroup.h"

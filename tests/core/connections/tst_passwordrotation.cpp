@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/givenpassword.h"
+#include "errors/diagnosis.h"
 #include "redis/link/passwordprovider.h"
 #include "redis/link/subscriber.h"
 #include "support/connectionsupport.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/locktarget.h"

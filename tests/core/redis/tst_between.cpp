@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "redis/link/subscriber.h"
 #include "redis/luascript.h"
 #include "redis/sandboxserver.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "locks/status/coverage.h"
 #include "locks/status/omissiontext.h"
 #include "support/groupfixture.h"

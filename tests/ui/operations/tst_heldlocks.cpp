@@ -3,7 +3,7 @@
 #include "operations/heldlocks.h"
 #include "operations/ownlockbox.h"
 
-#include "base/errortext.h"
+#include "errors/errortext.h"
 #include "support/fakedeployment.h"
 #include "support/steppedclock.h"
 #include "support/testsupport.h"

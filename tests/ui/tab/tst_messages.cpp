@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/undooffer.h"
-#include "base/diagnosis.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "errors/diagnosis.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasecontroller.h"
 #include "story/currenthold.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
+#include "errors/diagnosis.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "operations/acquiredialog.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "common/widgets/messagestrip.h"
+#include "errors/diagnosis.h"
 #include "support/testsupport.h"
 #include "tab/statusitem.h"
 #include "ui/windowfixture.h"

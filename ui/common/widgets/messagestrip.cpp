@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/messagestrip.h"
 
-#include "base/diagnosis.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/asidelayout.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/screenroom.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 
 #include <QDateTime>
 #include <QEvent>

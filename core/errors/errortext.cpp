@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/errortext.h"
+#include "errors/errortext.h"
 
-#include "base/diagnosis.h"
 #include "base/platform/hostsystem.h"
 #include "base/text/programtext.h"
+#include "errors/diagnosis.h"
 
 #include <QCoreApplication>
 
