@@ -18,30 +18,31 @@ const QHash<QString, int>& floors()
 {
     static const QHash<QString, int> floors {
         { QStringLiteral("base"), 1 },
-        { QStringLiteral("redis"), 2 },
-        { QStringLiteral("locks"), 2 },
-        { QStringLiteral("families"), 3 },
-        { QStringLiteral("audit"), 3 },
-        { QStringLiteral("connections"), 3 },
-        { QStringLiteral("assessment"), 4 },
-        { QStringLiteral("watch"), 5 },
-        { QStringLiteral("trace"), 5 },
-        { QStringLiteral("operations"), 6 },
-        { QStringLiteral("table"), 5 },
-        { QStringLiteral("demo"), 6 },
-        { QStringLiteral("recording"), 6 },
-        { QStringLiteral("problems"), 7 },
-        { QStringLiteral("trends"), 8 },
-        { QStringLiteral("lab"), 8 },
-        { QStringLiteral("alerts"), 8 },
-        { QStringLiteral("doctor"), 8 },
-        { QStringLiteral("problemlines"), 9 },
-        { QStringLiteral("reports"), 10 },
-        { QStringLiteral("memory"), 11 },
-        { QStringLiteral("deployment"), 12 },
-        { QStringLiteral("sharing"), 13 },
-        { QStringLiteral("ui"), 14 },
-        { QStringLiteral("app"), 15 },
+        { QStringLiteral("errors"), 2 },
+        { QStringLiteral("redis"), 3 },
+        { QStringLiteral("locks"), 3 },
+        { QStringLiteral("families"), 4 },
+        { QStringLiteral("audit"), 4 },
+        { QStringLiteral("connections"), 4 },
+        { QStringLiteral("assessment"), 5 },
+        { QStringLiteral("watch"), 6 },
+        { QStringLiteral("trace"), 6 },
+        { QStringLiteral("operations"), 7 },
+        { QStringLiteral("table"), 6 },
+        { QStringLiteral("demo"), 7 },
+        { QStringLiteral("recording"), 7 },
+        { QStringLiteral("problems"), 8 },
+        { QStringLiteral("trends"), 9 },
+        { QStringLiteral("lab"), 9 },
+        { QStringLiteral("alerts"), 9 },
+        { QStringLiteral("doctor"), 9 },
+        { QStringLiteral("problemlines"), 10 },
+        { QStringLiteral("reports"), 11 },
+        { QStringLiteral("memory"), 12 },
+        { QStringLiteral("deployment"), 13 },
+        { QStringLiteral("sharing"), 14 },
+        { QStringLiteral("ui"), 15 },
+        { QStringLiteral("app"), 16 },
     };
     return floors;
 }
@@ -49,11 +50,11 @@ const QHash<QString, int>& floors()
 /// All of core that the programs see: whole rooms, and of the others the headers of values, requests and words.
 bool isOpenTo(const QString& include, const QString& target)
 {
-    static const QStringList openRooms { QStringLiteral("base"), QStringLiteral("locks"), QStringLiteral("families"),
-        QStringLiteral("connections"), QStringLiteral("assessment"), QStringLiteral("table"),
-        QStringLiteral("recording"), QStringLiteral("alerts"), QStringLiteral("reports"), QStringLiteral("deployment"),
-        QStringLiteral("sharing"), QStringLiteral("problems"), QStringLiteral("trends"), QStringLiteral("problemlines"),
-        QStringLiteral("memory"), QStringLiteral("ui"), QStringLiteral("app") };
+    static const QStringList openRooms { QStringLiteral("base"), QStringLiteral("errors"), QStringLiteral("locks"),
+        QStringLiteral("families"), QStringLiteral("connections"), QStringLiteral("assessment"),
+        QStringLiteral("table"), QStringLiteral("recording"), QStringLiteral("alerts"), QStringLiteral("reports"),
+        QStringLiteral("deployment"), QStringLiteral("sharing"), QStringLiteral("problems"), QStringLiteral("trends"),
+        QStringLiteral("problemlines"), QStringLiteral("memory"), QStringLiteral("ui"), QStringLiteral("app") };
     static const QStringList openHeaders { QStringLiteral("redis/connectionuri.h"),
         QStringLiteral("redis/addressparts.h"), QStringLiteral("redis/urioption.h"),
         QStringLiteral("redis/environment.h"), QStringLiteral("redis/serverfacts.h"),
@@ -88,7 +89,7 @@ bool isExcepted(const QString& path, const QString& word)
         { QStringLiteral("core/base/platform/childprocess"), QStringLiteral("waitFor") },
         // Runs ps where there is no /proc.
         { QStringLiteral("core/base/platform/processtree"), QStringLiteral("waitFor") },
-        // Blocks by contract; the window calls it in a worker thread.
+        // Blocks by design; the window calls it in a worker thread.
         { QStringLiteral("core/connections/passwordcommand"), QStringLiteral("waitFor") },
         { QStringLiteral("core/redis/kube/kubectl"), QStringLiteral("waitFor") },
         // Runs once the event loop has ended: background work may still read the application's translations.

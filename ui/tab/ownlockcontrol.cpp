@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/ownlockcontrol.h"
 
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/widgets/messagestrip.h"
+#include "errors/errortext.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/selectedholds.h"
-#include "operations/durationedit.h"
 #include "operations/ownlockbox.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
@@ -158,7 +157,7 @@ void OwnLockControl::addMenuActions(QMenu& menu) const
 
     menu.addAction(tr("Extend…"), this, [this] {
         m_context.pages.open(ActionId::ShowDetails);
-        m_box->findChild<DurationEdit*>()->setFocus(Qt::ShortcutFocusReason);
+        m_box->focusTtl();
     });
     menu.addAction(tr("Release"), this, [this, id = lock->id] { m_held.release(id); });
     if (m_held.heldCount() > 1)
