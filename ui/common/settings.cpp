@@ -6,7 +6,6 @@
 #include "base/config/inifile.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
-#include "base/files/textfile.h"
 #include "base/logging.h"
 #include "base/projection.h"
 #include "base/text/addresssecrets.h"
@@ -60,7 +59,6 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::SafetyLimit, "safety/maximum-locks-per-act", QMetaType::Int },
 };
 
-constexpr qint64 largestSettingsFile = 4 * 1024 * 1024;
 constexpr int maximumRecentUris = 10;
 constexpr qsizetype maximumEnvironments = 200;
 
@@ -214,10 +212,10 @@ void Settings::Store::read()
         m_ini = IniFile();
         return;
     }
-    if (const Result<QByteArray> text = readText(m_file, largestSettingsFile))
-        m_ini = IniFile(*text);
+    if (const Result<IniFile> ini = readIniFile(m_file))
+        m_ini = *ini;
     else
-        m_error = text.error();
+        m_error = ini.error();
 }
 
 Status Settings::Store::sync()

@@ -2,7 +2,10 @@
 #include "base/config/inifile.h"
 
 #include "base/config/confreader.h"
+#include "base/files/textfile.h"
 #include "base/text/letters.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -218,5 +221,19 @@ void IniFile::setValue(const QString& name, const QVariant& value)
 }
 
 QByteArray IniFile::text() const { return m_lines.isEmpty() ? QByteArray() : m_lines.join('\n') + '\n'; }
+
+Result<IniFile> readIniFile(const QString& path)
+{
+    constexpr qint64 largestFile = 4 * 1024 * 1024;
+    const Result<QByteArray> text = readText(path, largestFile);
+    if (!text)
+        return fail(text.error());
+    if (text->contains('\0'))
+        return fail(ErrorKind::Unreadable,
+            path + QStringLiteral(": ")
+                + QCoreApplication::translate(
+                    "lockscope::IniFile", "the file contains null bytes; save it with UTF-8 encoding"));
+    return IniFile(*text);
+}
 
 } // namespace lockscope

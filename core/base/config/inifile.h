@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/result.h"
+
 #include <QByteArrayList>
 #include <QVariant>
 
@@ -46,5 +48,8 @@ private:
     QList<Entry> m_entries;
     QList<UnreadableLine> m_unreadableLines;
 };
+
+/// Blocks. Errors: as readText(); also Unreadable for a file with null bytes, whose settings would all be overlooked.
+[[nodiscard]] Result<IniFile> readIniFile(const QString& path);
 
 } // namespace lockscope

@@ -71,28 +71,9 @@ QString nameOf(char32_t c)
     return named == namedCharacters.end() ? code : code + QStringLiteral(" (") + QLatin1StringView(named->name) + u')';
 }
 
-/// UTF-16 without a mark: every other byte of what is mostly ASCII is zero.
-std::optional<QStringConverter::Encoding> unmarkedEncoding(QByteArrayView bytes)
-{
-    constexpr qsizetype looked = 1024;
-    std::array<qsizetype, 2> zeros {};
-    if (bytes.size() % 2 != 0)
-        return {};
-    const qsizetype size = std::min(bytes.size(), looked);
-    for (qsizetype i = 0; i < size; ++i)
-        zeros[size_t(i % 2)] += bytes[i] == '\0';
-    if (zeros[0] == 0 && zeros[1] * 4 > size)
-        return QStringConverter::Utf16LE;
-    if (zeros[1] == 0 && zeros[0] * 4 > size)
-        return QStringConverter::Utf16BE;
-    return {};
-}
-
 QByteArray inUtf8(QByteArrayView bytes)
 {
-    std::optional<QStringConverter::Encoding> encoding = QStringConverter::encodingForData(bytes);
-    if (!encoding)
-        encoding = unmarkedEncoding(bytes);
+    const std::optional<QStringConverter::Encoding> encoding = QStringConverter::encodingForData(bytes);
     if (!encoding || *encoding == QStringConverter::Utf8)
         return bytes.toByteArray();
     QStringDecoder decoder(*encoding);
@@ -137,44 +118,16 @@ QString lookalikeWarning(const QString& text)
     return {};
 }
 
-struct Mistake {
-    qsizetype offset = -1;
-    const char* advice = nullptr;
-};
-
-/// What people write into JSON that does not belong there, though they know it from elsewhere.
-Mistake habitIn(QByteArrayView text)
+/// The text before the character that the parser has refused.
+QByteArrayView textBeforeJsonError(QByteArrayView text, const QJsonParseError& error)
 {
-    if (text.trimmed().isEmpty())
-        return { 0, QT_TRANSLATE_NOOP("lockscope::TextFile", "the file is empty") };
-    bool inText = false;
-    for (qsizetype at = 0; at < text.size(); ++at) {
-        const char c = text[at];
-        const QByteArrayView rest = text.sliced(at);
-        if (c == '"') {
-            inText = !inText;
-        } else if (inText) {
-            at += c == '\\';
-            if (c == '\n')
-                return { at,
-                    QT_TRANSLATE_NOOP("lockscope::TextFile", "a string must end on the line where it begins") };
-        } else if (c == '#' || c == '/') {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "JSON does not allow comments") };
-        } else if (c == ',' && std::ranges::any_of(QByteArrayView("}],"), [next = rest.sliced(1).trimmed()](char end) {
-                       return next.startsWith(end);
-                   })) {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "there is an extra comma") };
-        } else if (c == '`') {
-            return { at,
-                QT_TRANSLATE_NOOP("lockscope::TextFile",
-                    "remove the backtick (`), which may have been copied from a chat or web page") };
-        } else if (c == '\''
-            || std::ranges::any_of(curlyQuotes, [rest](const char* quote) { return rest.startsWith(quote); })) {
-            return { at,
-                QT_TRANSLATE_NOOP("lockscope::TextFile", "strings must be enclosed in straight double quotes") };
-        }
-    }
-    return {};
+    QByteArrayView read = text.first(std::clamp<qsizetype>(error.offset, 0, text.size()));
+    if (error.error == QJsonParseError::GarbageAtEnd || error.error == QJsonParseError::IllegalNumber)
+        return read;
+    // For other errors, the parser has consumed that character and the spaces after it.
+    while (!read.isEmpty() && QByteArrayView(" \t\n").contains(read.back()))
+        read.chop(1);
+    return read.isEmpty() ? read : read.chopped(1);
 }
 
 } // namespace
@@ -282,14 +235,13 @@ Result<QJsonDocument> parseJson(const QByteArray& text)
     const QJsonDocument document = QJsonDocument::fromJson(text, &error);
     if (error.error == QJsonParseError::NoError)
         return document;
-    const Mistake habit = habitIn(text);
-    const qsizetype offset = std::clamp<qsizetype>(habit.advice ? habit.offset : error.offset - 1, 0, text.size());
-    const QByteArrayView before = QByteArrayView(text).first(offset);
+    const QString cause = text.trimmed().isEmpty() ? ReadingText::tr("the file is empty") : error.errorString();
+    const QByteArrayView before = textBeforeJsonError(text, error);
     return fail(ErrorKind::Unreadable,
         ReadingText::tr("line %1, column %2: %3")
             .arg(std::ranges::count(before, '\n') + 1)
             .arg(QString::fromUtf8(before.sliced(before.lastIndexOf('\n') + 1)).size() + 1)
-            .arg(habit.advice ? ReadingText::tr(habit.advice) : error.errorString()));
+            .arg(cause));
 }
 
 } // namespace lockscope

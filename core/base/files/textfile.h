@@ -23,7 +23,7 @@ enum class TextPart : quint8 { Whole, FirstLine };
 [[nodiscard]] Result<std::optional<QByteArray>> readTextIfPresent(const QString& path, qint64 largest);
 
 /// Text of any editor and system in one form: UTF-8 without a byte-order mark, lines that end with `\n`. UTF-16 and
-/// UTF-32 are known by their marks, UTF-16 also without one. Bytes that are none of these stay as they are.
+/// UTF-32 are known only by their marks: bytes without one are never transcoded, because they may be a token.
 [[nodiscard]] QByteArray plainText(QByteArrayView bytes);
 
 /// The first thing in a piece of text that people do not see, or that is no UTF-8: `U+200B (zero width space)`, `the
@@ -35,7 +35,7 @@ enum class TextPart : quint8 { Whole, FirstLine };
 [[nodiscard]] QString typedDoubt(QByteArrayView text);
 
 /// JSON that people may have written by hand; `text` is as plainText() makes it. Errors: Unreadable, with line and
-/// column, and what does not belong there (a comment, a comma too many, curly quotes), or that there is nothing.
+/// column.
 [[nodiscard]] Result<QJsonDocument> parseJson(const QByteArray& text);
 
 } // namespace lockscope

@@ -4,7 +4,6 @@
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
 #include "base/errortext.h"
-#include "base/files/textfile.h"
 #include "base/logging.h"
 #include "base/text/processname.h"
 #include "base/text/truthword.h"
@@ -21,14 +20,13 @@ namespace {
 /// A reason that was published cannot be taken back, so a setting that cannot be understood means "no".
 bool mayAnnounce()
 {
-    constexpr qint64 largestFile = 4 * 1024 * 1024;
     const QString file = SafetySettings::standardFile();
     if (!QFileInfo::exists(file))
         return true;
-    const Result<QByteArray> text = readText(file, largestFile);
-    if (!text)
+    const Result<IniFile> ini = readIniFile(file);
+    if (!ini)
         return false;
-    const IniFile settings(*text);
+    const IniFile& settings = *ini;
     for (const IniFile::UnreadableLine& unreadable : settings.unreadableLines()) {
         if (!unreadable.mentions(u"announce-actions"))
             continue;

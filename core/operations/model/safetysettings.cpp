@@ -4,7 +4,6 @@
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
 #include "base/errortext.h"
-#include "base/files/textfile.h"
 #include "base/platform/hostsystem.h"
 #include "base/text/closestword.h"
 
@@ -14,8 +13,6 @@
 namespace lockscope {
 
 namespace {
-
-constexpr qint64 largestSettingsFile = 4 * 1024 * 1024;
 
 /// Carries tr() for the texts of this file that people read.
 struct SafetyText {
@@ -47,11 +44,11 @@ SafetySettings SafetySettings::read(const QString& file)
     const QString path = file.isEmpty() ? standardFile() : file;
     if (!QFileInfo::exists(path))
         return safety;
-    const Result<QByteArray> text = readText(path, largestSettingsFile);
-    if (!text)
-        safety.faults += errorMessage(text.error());
+    const Result<IniFile> ini = readIniFile(path);
+    if (!ini)
+        safety.faults += errorMessage(ini.error());
     std::optional<int> limit;
-    const IniFile settings(text.value_or(QByteArray()));
+    const IniFile settings = ini.value_or(IniFile());
     for (const IniFile::Entry& entry : settings.entries()) {
         const QString key = keyOfLimit(entry.name);
         const bool isLimit = key == names.first();

@@ -3,6 +3,7 @@
 
 #include "common/widgets/messagestrip.h"
 
+#include "operations/model/safetysettings.h"
 #include "redis/connectionuri.h"
 #include "support/savetrials.h"
 #include "support/testfiles.h"
@@ -195,6 +196,9 @@ void SettingsTest::marksThatCannotBeReadCountAsProduction()
     const QList<ConnectionSpec> server { *parseConnectionUri(QStringLiteral("redis://cache-1")) };
     QVERIFY(writeFile(path, "[connections]\nenvironments=prodution redis://cache-1:6379/0\n"));
     QCOMPARE(Settings::inFile(path).environmentOf(server), Environment::Production);
+    QVERIFY(writeFile(path, QByteArray("[\0u\0i\0]\0", 8))); // UTF-16 without a byte-order mark
+    QCOMPARE(Settings::inFile(path).environmentOf(server), Environment::Production);
+    QCOMPARE(SafetySettings::read(path).maximumLocksPerAct, 1);
     QVERIFY(QFile::remove(path) && QDir().mkdir(path)); // there, and nothing that can be read
     QCOMPARE(Settings::inFile(path).environmentOf(server), Environment::Production);
 }

@@ -34,6 +34,8 @@ void SecretFileTest::readsWhatAnyEditorSaves_data()
     QTest::newRow("without a line end") << QByteArray("s3cret-pw") << QByteArray("s3cret-pw");
     QTest::newRow("byte-order mark") << QByteArray("\xEF\xBB\xBFs3cret-pw\r\n") << QByteArray("s3cret-pw");
     QTest::newRow("UTF-16") << QByteArray("\xFF\xFEp\0w\0\r\0\n\0", 10) << QByteArray("pw");
+    for (const QByteArray& unmarked : { QByteArray("p\0w\0-\0x\0", 8), QByteArray("\0p\0w\0-\0x", 8) })
+        QTest::addRow("no mark: %s", unmarked.toHex().constData()) << unmarked << unmarked;
     QTest::newRow("more lines") << QByteArray("pw\nuser: ops\n") << QByteArray("pw");
     QTest::newRow("old Mac") << QByteArray("pw\r") << QByteArray("pw");
     QTest::newRow("a blank may belong to it") << QByteArray(" pw \n") << QByteArray(" pw ");
