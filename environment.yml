@@ -15,6 +15,8 @@ dependencies:
   - cpp-expected
   - zlib
   - zstd
+  - libzip
+  - yaml
   - ncurses
   # The sandbox
   - redis-server

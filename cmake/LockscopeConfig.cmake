@@ -24,6 +24,8 @@ pkg_check_modules(hiredis REQUIRED IMPORTED_TARGET hiredis>=0.14.1)
 find_package(tl-expected REQUIRED)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(ncurses REQUIRED ncursesw)
 
 # Later forms hold the date of each file, and a program would differ with every checkout.

@@ -40,7 +40,7 @@ function(lockscope_configure_core_part part)
     target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")
     target_link_libraries(${part}
         PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent tl::expected
-        PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd)
+        PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd PkgConfig::yaml PkgConfig::zip)
     lockscope_run_moc(${part})
     lockscope_compile_in_batches(${part} ${ARGN})
 endfunction()

@@ -7,7 +7,7 @@
 packages_build=(
     cmake ninja-build g++ pkg-config
     qt6-base-dev qt6-svg-dev qt6-l10n-tools
-    libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev
+    libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev libyaml-dev libzip-dev
     qtkeychain-qt6-dev
 )
 packages_run=(

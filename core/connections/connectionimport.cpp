@@ -454,12 +454,11 @@ Result<ReadExport> openExport(const QByteArray& text)
 Result<ConnectionImport> parseConnectionExport(const QByteArray& bytes)
 {
     if (bytes.size() > largestExport)
-        return fail(ErrorKind::Usage, unknownExport());
-    if (isZip(bytes)) {
-        const std::optional<QByteArray> list = fileInZip(bytes, ".yaml", largestExport);
-        return list && !isZip(*list) ? parseConnectionExport(*list) : fail(ErrorKind::Usage, unknownExport());
-    }
-    const Result<ReadExport> opened = openExport(plainText(bytes));
+        return fail(ErrorKind::Usage, ConnectionText::tr("the file is larger than %1 KiB").arg(largestExport / 1024));
+    const Result<QByteArray> list = isZip(bytes) ? fileInZip(bytes, ".yaml", largestExport) : Result<QByteArray>(bytes);
+    if (!list)
+        return fail(ErrorKind::Usage, list.error().detail);
+    const Result<ReadExport> opened = openExport(plainText(*list));
     if (!opened)
         return fail(opened.error());
     if (const std::optional<SavedConnections> own = ownBookOf(opened->document))

@@ -21,9 +21,9 @@ struct ConnectionImport {
 };
 
 /// Reads an export of RedisInsight (JSON), RESP.app (`connections.json`), Another Redis Desktop Manager (`.ano`) or
-/// Tiny RDM (YAML, also in its zip), or a list of Lockscope itself, its file as well as `connections --json`; in any
-/// encoding of text. Tolerates missing and odd fields; any bytes are safe. What cannot be understood is never read as
-/// the unsafe answer: the entry is read-only or not usable then, and a note names the word. Errors: Usage (none of
+/// Tiny RDM (YAML, also in its zip), or a list of Lockscope itself, its file as well as `connections --json`; as
+/// plainText() reads it. Tolerates missing and odd fields; any bytes are safe. What cannot be understood is never read
+/// as the unsafe answer: the entry is read-only or not usable then, and a note names the word. Errors: Usage (none of
 /// these, or where the text goes wrong), NotSupported (more than 10 000 connections).
 [[nodiscard]] Result<ConnectionImport> parseConnectionExport(const QByteArray& bytes);
 /// The same of a file. Errors: Unreadable too.

@@ -83,6 +83,10 @@ ExportFields::Answer ExportFields::answerOf(const char* name, const QJsonValue& 
 std::optional<int> ExportFields::number(Names names, int smallest, int largest)
 {
     const QJsonValue found = value(names);
+    if (!found.toArray().isEmpty() || !found.toObject().isEmpty()) {
+        addUnclear(*names.begin(), found.isArray() ? QStringLiteral("[...]") : QStringLiteral("{...}"));
+        return std::nullopt;
+    }
     const QString word = found.isDouble() ? QString() : found.toString().trimmed();
     if (found.isUndefined() || (!found.isDouble() && word.isEmpty()))
         return std::nullopt;

@@ -4,11 +4,13 @@
 #include "connections/savedconnections.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
 
 #include <optional>
+#include <utility>
+
+#include <yaml.h>
 
 namespace lockscope {
 
@@ -16,181 +18,136 @@ namespace {
 
 constexpr int deepestLevel = 32;
 
-struct YamlLine {
-    int number = 0;
-    qsizetype indent = 0;
-    QString text; ///< without indentation and comment
-};
-
-/// A `#` behind a blank begins a comment, outside of quotes.
-QString withoutYamlComment(const QString& line)
-{
-    QChar quote;
-    for (qsizetype i = 0; i < line.size(); ++i) {
-        const QChar c = line[i];
-        if (!quote.isNull()) {
-            if (c == QLatin1Char('\\') && quote == QLatin1Char('"'))
-                ++i;
-            else if (c == quote)
-                quote = QChar();
-        } else if ((c == QLatin1Char('"') || c == QLatin1Char('\''))
-            && (i == 0 || line[i - 1] == QLatin1Char(' ') || line[i - 1] == c)) { // `''` stands for one
-            quote = c;
-        } else if (c == QLatin1Char('#') && (i == 0 || line[i - 1].isSpace())) {
-            return line.left(i);
-        }
-    }
-    return line;
-}
-
+/// Builds JSON from the events of libyaml, whose own loader limits neither nesting nor aliases.
 class YamlReader {
 public:
-    explicit YamlReader(const QByteArray& text);
-    Result<QJsonValue> read();
+    explicit YamlReader(QByteArray text)
+        : m_text(std::move(text))
+    {
+        yaml_parser_initialize(&m_parser);
+        yaml_parser_set_encoding(&m_parser, YAML_UTF8_ENCODING);
+        yaml_parser_set_input_string(
+            &m_parser, reinterpret_cast<const unsigned char*>(m_text.constData()), size_t(m_text.size()));
+    }
+    ~YamlReader()
+    {
+        yaml_event_delete(&m_event);
+        yaml_parser_delete(&m_parser);
+    }
+    Q_DISABLE_COPY(YamlReader)
+
+    [[nodiscard]] Result<QJsonValue> read();
 
 private:
-    std::optional<QJsonValue> readBlock(qsizetype indent, int level);
-    std::optional<QJsonValue> readList(qsizetype indent, int level);
-    std::optional<QJsonValue> readMapping(qsizetype indent, int level);
-    std::optional<QJsonValue> readValueBehind(const QString& text, qsizetype indent, int level);
-    std::optional<QJsonValue> readScalar(const QString& text);
-    [[nodiscard]] bool isListItem() const;
-    [[nodiscard]] bool isOver() const { return m_at >= m_lines.size(); }
-    [[nodiscard]] static qsizetype endOfName(const QString& text);
+    /// After an error, every event has the type YAML_NO_EVENT.
+    yaml_event_type_t nextEvent();
+    /// The value that begins with the current event; none if it is invalid or refused.
+    [[nodiscard]] std::optional<QJsonValue> readValue(int level);
+    [[nodiscard]] std::optional<QJsonValue> readList(int level);
+    [[nodiscard]] std::optional<QJsonValue> readMapping(int level);
+    [[nodiscard]] QJsonValue scalar() const;
+    [[nodiscard]] qint64 lineOfError() const;
 
-    QList<YamlLine> m_lines;
-    qsizetype m_at = 0;
+    const QByteArray m_text;
+    yaml_parser_t m_parser {};
+    yaml_event_t m_event {};
 };
 
-YamlReader::YamlReader(const QByteArray& text)
+yaml_event_type_t YamlReader::nextEvent()
 {
-    // Copied from a page, the blank behind a name is often another one.
-    static const QRegularExpression otherBlank(QStringLiteral("^([ -]*\\w+:)\\x{A0}"));
-    int number = 0;
-    for (const QString& raw : QString::fromUtf8(text).split(QLatin1Char('\n'))) {
-        ++number;
-        const QString line = withoutYamlComment(QString(raw).replace(otherBlank, QStringLiteral("\\1 ")));
-        const QString bare = line.trimmed();
-        if (bare.isEmpty() || bare == QLatin1StringView("---"))
-            continue;
-        qsizetype indent = 0;
-        while (line[indent] == QLatin1Char(' '))
-            ++indent;
-        m_lines.append({ number, indent, bare });
-    }
+    yaml_event_delete(&m_event);
+    return yaml_parser_parse(&m_parser, &m_event) != 0 ? m_event.type : YAML_NO_EVENT;
 }
 
 Result<QJsonValue> YamlReader::read()
 {
-    const std::optional<QJsonValue> value = isOver() ? std::nullopt : readBlock(m_lines.first().indent, 0);
-    if (value && isOver())
-        return *value;
-    const int line = m_lines.isEmpty() ? 1 : m_lines[std::min(m_at, m_lines.size() - 1)].number;
-    return fail(
-        ErrorKind::Unreadable, ConnectionText::tr("line %1 is invalid or uses unsupported YAML syntax").arg(line));
+    QJsonValue document;
+    nextEvent(); // the start of the stream
+    while (nextEvent() == YAML_DOCUMENT_START_EVENT) {
+        nextEvent();
+        // A separator at the end of the file begins an empty document. Any other would be lost.
+        const std::optional<QJsonValue> value = readValue(0);
+        if (!value || (!document.isNull() && !value->isNull()) || nextEvent() != YAML_DOCUMENT_END_EVENT)
+            break;
+        if (!value->isNull())
+            document = *value;
+    }
+    if (m_event.type == YAML_STREAM_END_EVENT)
+        return document;
+    return fail(ErrorKind::Unreadable,
+        ConnectionText::tr("line %1 is invalid or uses unsupported YAML syntax").arg(lineOfError()));
 }
 
-bool YamlReader::isListItem() const
+std::optional<QJsonValue> YamlReader::readValue(int level)
 {
-    const QString& text = m_lines[m_at].text;
-    return text == QLatin1StringView("-") || text.startsWith(QLatin1StringView("- "));
-}
-
-std::optional<QJsonValue> YamlReader::readBlock(qsizetype indent, int level)
-{
+    if (m_event.type == YAML_SCALAR_EVENT && !m_event.data.scalar.tag)
+        return scalar();
     if (level > deepestLevel)
         return std::nullopt;
-    return isListItem() ? readList(indent, level) : readMapping(indent, level);
+    if (m_event.type == YAML_SEQUENCE_START_EVENT && !m_event.data.sequence_start.tag)
+        return readList(level);
+    if (m_event.type == YAML_MAPPING_START_EVENT && !m_event.data.mapping_start.tag)
+        return readMapping(level);
+    return std::nullopt;
 }
 
-std::optional<QJsonValue> YamlReader::readList(qsizetype indent, int level)
+std::optional<QJsonValue> YamlReader::readList(int level)
 {
     QJsonArray list;
-    while (!isOver() && m_lines[m_at].indent == indent && isListItem()) {
-        YamlLine& line = m_lines[m_at];
-        const QString rest = line.text.mid(1).trimmed();
-        std::optional<QJsonValue> item;
-        if (rest.isEmpty() || endOfName(rest) < 0) {
-            ++m_at;
-            item = readValueBehind(rest, indent, level);
-        } else {
-            // `- name: value` begins a mapping as deep as its name stands.
-            line.indent = indent + line.text.size() - rest.size();
-            line.text = rest;
-            item = readBlock(line.indent, level + 1);
-        }
+    while (nextEvent() != YAML_SEQUENCE_END_EVENT) {
+        const std::optional<QJsonValue> item = readValue(level + 1);
         if (!item)
             return std::nullopt;
         list.append(*item);
     }
-    return list;
+    return QJsonValue(list);
 }
 
-std::optional<QJsonValue> YamlReader::readMapping(qsizetype indent, int level)
+std::optional<QJsonValue> YamlReader::readMapping(int level)
 {
     QJsonObject object;
-    while (!isOver() && m_lines[m_at].indent == indent && !isListItem()) {
-        const QString text = m_lines[m_at].text;
-        const qsizetype colon = endOfName(text);
-        const std::optional<QJsonValue> name = colon < 0 ? std::nullopt : readScalar(text.left(colon).trimmed());
-        if (!name)
+    while (nextEvent() != YAML_MAPPING_END_EVENT) {
+        if (m_event.type != YAML_SCALAR_EVENT)
             return std::nullopt;
-        ++m_at;
-        const std::optional<QJsonValue> value = readValueBehind(text.mid(colon + 1).trimmed(), indent, level);
+        const QString name = scalar().toString();
+        nextEvent();
+        const std::optional<QJsonValue> value = readValue(level + 1);
         if (!value)
             return std::nullopt;
-        object.insert(name->toString(), *value);
+        object.insert(name, *value);
     }
-    return object.isEmpty() ? std::nullopt : std::optional<QJsonValue>(object);
+    return QJsonValue(object);
 }
 
-/// The rest of the line, or the block that follows it. A list may stand as deep as the name that it belongs to.
-std::optional<QJsonValue> YamlReader::readValueBehind(const QString& text, qsizetype indent, int level)
+/// Numbers and switches stay text, so that a password such as `007` or `no` keeps its spelling.
+QJsonValue YamlReader::scalar() const
 {
-    if (!text.isEmpty())
-        return readScalar(text);
-    const bool hasBlock
-        = !isOver() && (m_lines[m_at].indent > indent || (m_lines[m_at].indent == indent && isListItem()));
-    return hasBlock ? readBlock(m_lines[m_at].indent, level + 1) : std::optional<QJsonValue>(QJsonValue::Null);
+    const auto& data = m_event.data.scalar;
+    const QString text = QString::fromUtf8(reinterpret_cast<const char*>(data.value), qsizetype(data.length));
+    const bool isNull = data.style == YAML_PLAIN_SCALAR_STYLE && (text.isEmpty() || text == u"null" || text == u"~");
+    return isNull ? QJsonValue() : QJsonValue(text);
 }
 
-std::optional<QJsonValue> YamlReader::readScalar(const QString& text)
+qint64 YamlReader::lineOfError() const
 {
-    if (text.startsWith(QLatin1Char('"'))) {
-        const QJsonArray one = QJsonDocument::fromJson('[' + text.toUtf8() + ']').array();
-        return one.size() == 1 ? std::optional<QJsonValue>(one[0]) : std::nullopt;
-    }
-    if (text.startsWith(QLatin1Char('\''))) {
-        if (text.size() < 2 || !text.endsWith(QLatin1Char('\'')))
-            return std::nullopt;
-        return text.mid(1, text.size() - 2).replace(QLatin1StringView("''"), QLatin1StringView("'"));
-    }
-    if (text == QLatin1StringView("[]"))
-        return QJsonArray();
-    if (text == QLatin1StringView("{}"))
-        return QJsonObject();
-    if (text == QLatin1StringView("null") || text == QLatin1StringView("~"))
-        return QJsonValue(QJsonValue::Null);
-    // What is read asks for numbers and switches by their words.
-    if (text.isEmpty() || QStringLiteral("[{&*!|>%@`").contains(text.front()))
-        return std::nullopt;
-    return text;
-}
-
-/// The colon that ends a name; -1: none.
-qsizetype YamlReader::endOfName(const QString& text)
-{
-    const QChar quote = text.front();
-    const bool isQuoted = quote == QLatin1Char('"') || quote == QLatin1Char('\'');
-    const qsizetype from = isQuoted ? text.indexOf(quote, 1) + 1 : 0;
-    if (isQuoted && from == 0)
-        return -1;
-    const qsizetype colon = text.indexOf(QLatin1StringView(": "), from);
-    return colon >= 0 ? colon : text.endsWith(QLatin1Char(':')) ? text.size() - 1 : -1;
+    if (m_parser.error == YAML_READER_ERROR) // an invalid byte has only an offset
+        return m_text.left(qsizetype(m_parser.problem_offset)).count('\n') + 1;
+    if (m_parser.error == YAML_NO_ERROR)
+        return qint64(m_event.start_mark.line) + 1;
+    // A missing colon or quote is noticed only on a later line, and the context is where that text began.
+    const QByteArrayView context(m_parser.context);
+    const bool isUnfinished = context.endsWith("simple key") || context.endsWith("quoted scalar");
+    return qint64((isUnfinished ? m_parser.context_mark : m_parser.problem_mark).line) + 1;
 }
 
 } // namespace
 
-Result<QJsonValue> parsePlainYaml(const QByteArray& text) { return YamlReader(text).read(); }
+Result<QJsonValue> parsePlainYaml(const QByteArray& text)
+{
+    // In text that was copied from a web page, a no-break space often follows a name. Latin-1 keeps all other bytes.
+    static const QRegularExpression noBreakSpace(
+        QStringLiteral(R"(^([ -]*\w+:)\xC2\xA0)"), QRegularExpression::MultilineOption);
+    return YamlReader(QString::fromLatin1(text).replace(noBreakSpace, QStringLiteral("\\1 ")).toLatin1()).read();
+}
 
 } // namespace lockscope

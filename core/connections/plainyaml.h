@@ -7,9 +7,8 @@
 
 namespace lockscope {
 
-/// The YAML that programs write for plain values: mappings, lists and single values, one a line, by indentation.
-/// Anchors, tags, flow collections with something in them, and texts over several lines are refused. `text` is as
-/// plainText() makes it. Errors: Unreadable, with the line.
+/// One YAML document as JSON. Scalars are strings, except null. Aliases, tags and more than 32 levels of nesting are
+/// refused. `text` is as plainText() makes it. Any thread. Errors: Unreadable, with the line.
 [[nodiscard]] Result<QJsonValue> parsePlainYaml(const QByteArray& text);
 
 } // namespace lockscope

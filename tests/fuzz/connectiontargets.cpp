@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
 
+#include "base/files/unzip.h"
 #include "base/text/bytetext.h"
 #include "connections/connectionimport.h"
+#include "connections/plainyaml.h"
 #include "connections/savedconnections.h"
 
 #include <QRegularExpression>
@@ -61,6 +63,13 @@ void requireKept(const SavedConnections& book)
 
 void fuzz::connectionexport(QByteArrayView bytes)
 {
+    // The import gives each library only what looks like its format, so they also get all bytes directly.
+    constexpr qsizetype largest = 1024;
+    const Result<QByteArray> unpacked = fileInZip(bytes, ".yaml", largest);
+    require(unpacked ? unpacked->size() <= largest : !unpacked.error().detail.isEmpty(), "an archive keeps its limit");
+    const Result<QJsonValue> yaml = parsePlainYaml(bytes.toByteArray());
+    require(yaml || !yaml.error().detail.isEmpty(), "what is no YAML is explained");
+
     const Result<ConnectionImport> import = parseConnectionExport(bytes.toByteArray());
     if (!import) {
         require(!import.error().detail.isEmpty(), "what is no export is explained");

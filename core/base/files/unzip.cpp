@@ -1,79 +1,72 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/unzip.h"
 
-#define ZLIB_CONST
-#include <zlib.h>
+#include <QCoreApplication>
+#include <QScopeGuard>
+
+#include <array>
+
+#include <zip.h>
 
 namespace lockscope {
 
 namespace {
 
-quint32 littleEndian(QByteArrayView bytes, qsizetype at, int size)
+struct ZipText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Zip)
+};
+
+tl::unexpected<Error> unreadableZip(zip_error_t* error)
 {
-    quint32 value = 0;
-    for (int i = 0; i < size; ++i)
-        value |= quint32(uchar(bytes[at + i])) << (8 * i);
-    return value;
+    return fail(ErrorKind::Unreadable,
+        ZipText::tr("the ZIP archive is damaged or encrypted (%1)").arg(QString::fromUtf8(zip_error_strerror(error))));
 }
 
-const Bytef* zlibBytes(QByteArrayView bytes) { return reinterpret_cast<const Bytef*>(bytes.data()); }
-
-/// `size`: as the zip tells it; nothing where that is not so.
-std::optional<QByteArray> inflated(QByteArrayView packed, qsizetype size)
+/// The size that the archive states may be false, so the limit applies to the bytes as they arrive.
+Result<QByteArray> readZipEntry(zip_t* archive, zip_uint64_t index, qsizetype largest)
 {
-    QByteArray bytes(size, '\0');
-    z_stream stream {};
-    stream.next_in = zlibBytes(packed);
-    stream.avail_in = uInt(packed.size());
-    stream.next_out = reinterpret_cast<Bytef*>(bytes.data());
-    stream.avail_out = uInt(size);
-    if (inflateInit2(&stream, -MAX_WBITS) != Z_OK) // in a zip it has no head of its own
-        return std::nullopt;
-    const bool isWhole = inflate(&stream, Z_FINISH) == Z_STREAM_END && stream.avail_out == 0;
-    inflateEnd(&stream);
-    return isWhole ? std::optional(bytes) : std::nullopt;
+    zip_file_t* file = zip_fopen_index(archive, index, 0);
+    if (!file)
+        return unreadableZip(zip_get_error(archive));
+    const auto closeFile = qScopeGuard([file] { zip_fclose(file); });
+
+    QByteArray contents;
+    std::array<char, 16'384> chunk {};
+    while (contents.size() <= largest) {
+        const zip_int64_t count = zip_fread(file, chunk.data(), chunk.size());
+        if (count < 0)
+            return unreadableZip(zip_file_get_error(file));
+        if (count == 0)
+            return contents;
+        contents.append(chunk.data(), qsizetype(count));
+    }
+    return fail(
+        ErrorKind::Unreadable, ZipText::tr("the file in the ZIP archive is larger than %1 KiB").arg(largest / 1024));
 }
 
 } // namespace
 
 bool isZip(QByteArrayView bytes) { return bytes.startsWith("PK\x03\x04"); }
 
-std::optional<QByteArray> fileInZip(QByteArrayView zip, QByteArrayView ending, qsizetype largest)
+Result<QByteArray> fileInZip(QByteArrayView bytes, QByteArrayView ending, qsizetype largest)
 {
-    constexpr qsizetype endSize = 22;
-    constexpr qsizetype entrySize = 46;
-    constexpr qsizetype headSize = 30;
-    const qsizetype end = zip.lastIndexOf(QByteArrayView("PK\x05\x06"));
-    if (end < 0 || end + endSize > zip.size())
-        return std::nullopt;
-    qsizetype entry = littleEndian(zip, end + 16, 4);
-    while (entry + entrySize <= end && zip.sliced(entry).startsWith("PK\x01\x02")) {
-        const auto nameSize = qsizetype(littleEndian(zip, entry + 28, 2));
-        if (entry + entrySize + nameSize > end)
-            break;
-        const QByteArrayView name = zip.sliced(entry + entrySize, nameSize);
-        const bool isEncrypted = (littleEndian(zip, entry + 8, 2) & 1) != 0;
-        const auto packedSize = qsizetype(littleEndian(zip, entry + 20, 4));
-        const auto head = qsizetype(littleEndian(zip, entry + 42, 4));
-        if (name.endsWith(ending) && !isEncrypted && head + headSize <= end) {
-            const qsizetype begin = head + headSize + littleEndian(zip, head + 26, 2) + littleEndian(zip, head + 28, 2);
-            const auto size = qsizetype(littleEndian(zip, entry + 24, 4));
-            if (begin + packedSize > end || size > largest || packedSize > largest)
-                return std::nullopt;
-            const QByteArrayView packed = zip.sliced(begin, packedSize);
-            const int method = int(littleEndian(zip, entry + 10, 2));
-            std::optional<QByteArray> bytes;
-            if (method == 0)
-                bytes = packed.toByteArray();
-            else if (method == Z_DEFLATED)
-                bytes = inflated(packed, size);
-            const bool isGood
-                = bytes && crc32(0, zlibBytes(*bytes), uInt(bytes->size())) == littleEndian(zip, entry + 16, 4);
-            return isGood ? bytes : std::nullopt;
-        }
-        entry += entrySize + nameSize + littleEndian(zip, entry + 30, 2) + littleEndian(zip, entry + 32, 2);
+    zip_error_t error;
+    zip_error_init(&error);
+    const auto freeError = qScopeGuard([&error] { zip_error_fini(&error); });
+    zip_source_t* source = zip_source_buffer_create(bytes.data(), zip_uint64_t(bytes.size()), 0, &error);
+    zip_t* archive = source ? zip_open_from_source(source, ZIP_RDONLY, &error) : nullptr;
+    if (!archive) {
+        zip_source_free(source); // only an open archive owns its source
+        return unreadableZip(&error);
     }
-    return std::nullopt;
+    const auto closeArchive = qScopeGuard([archive] { zip_discard(archive); });
+
+    for (zip_int64_t index = 0; index < zip_get_num_entries(archive, 0); ++index) {
+        if (QByteArrayView(zip_get_name(archive, zip_uint64_t(index), ZIP_FL_ENC_RAW)).endsWith(ending))
+            return readZipEntry(archive, zip_uint64_t(index), largest);
+    }
+    return fail(
+        ErrorKind::Unreadable, ZipText::tr("the ZIP archive contains no %1 file").arg(QString::fromUtf8(ending)));
 }
 
 } // namespace lockscope

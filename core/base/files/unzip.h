@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
+#include "base/result.h"
 
-#include <optional>
+#include <QByteArray>
 
 namespace lockscope {
 
 [[nodiscard]] bool isZip(QByteArrayView bytes);
 
-/// The first file in a zip whose name ends so, `.yaml` for example; stored or deflated. Nothing: there is none, it is
-/// encrypted or damaged, or larger than `largest` bytes. Any bytes are safe.
-[[nodiscard]] std::optional<QByteArray> fileInZip(QByteArrayView zip, QByteArrayView ending, qsizetype largest);
+/// The first file in a ZIP archive whose name ends so, `.yaml` for example. Any bytes are safe; any thread. Errors:
+/// Unreadable, if there is no such file, or it is encrypted, damaged, or larger than `largest` bytes.
+[[nodiscard]] Result<QByteArray> fileInZip(QByteArrayView bytes, QByteArrayView ending, qsizetype largest);
 
 } // namespace lockscope

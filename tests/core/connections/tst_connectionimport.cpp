@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionimport.h"
 
+#include "base/files/unzip.h"
+#include "connections/plainyaml.h"
+#include "support/buildpaths.h"
+#include "support/testfiles.h"
+
 #include <QStringEncoder>
 #include <QTest>
 
@@ -22,6 +27,8 @@ private Q_SLOTS:
     void tinyRdmIsRead();
     void zippedListsAreRead_data();
     void zippedListsAreRead();
+    void unreadableArchivesAreExplained();
+    void yamlIsReadWithinLimits();
     void ownListsAreRead();
     void encodingsOfText();
     void namesAndUsersAreAsTheyWereMeant();
@@ -222,8 +229,7 @@ void ConnectionImportTest::tinyRdmIsRead()
     QCOMPARE(import.connections[1].password, Secret("node-pw"));
     QCOMPARE(uri(2), QStringLiteral("unix:///run/redis.sock"));
     QCOMPARE(uri(3), QStringLiteral("redis-cluster://c1:7000"));
-    const Result<ConnectionImport> odd = parseConnectionExport("- name: a\n  addr: h\n  port: [1, 2]\n");
-    QVERIFY(!odd && odd.error().kind == ErrorKind::Usage);
+    QVERIFY(!imported("- name: a\n  addr: h\n  port: [1, 2]\n").connections.value(0).isUsable);
 }
 
 // Made by Python's zipfile.
@@ -262,6 +268,59 @@ void ConnectionImportTest::zippedListsAreRead()
             const Result<ConnectionImport> read = parseConnectionExport(damaged);
             QVERIFY(read || !read.error().detail.isEmpty());
         }
+    }
+}
+
+void ConnectionImportTest::unreadableArchivesAreExplained()
+{
+    // The archive has one file of 1 MiB, `connections.yaml`.
+    const QByteArray zip = fileContents(sourceDir("/tests/fuzz/corpus/connectionexport/long-comment.zip"));
+    constexpr qsizetype size = 1024 * 1024;
+    QCOMPARE(imported(zip).connections.size(), 1);
+    QCOMPARE(fileInZip(zip, ".yaml", size).value_or(QByteArray()).size(), size);
+
+    const qsizetype directory = zip.lastIndexOf("PK\x01\x02");
+    const auto patched
+        = [&zip](qsizetype at, const QByteArray& bytes) { return QByteArray(zip).replace(at, bytes.size(), bytes); };
+    const QByteArray understated = patched(directory + 24, QByteArray("\x10\0\0\0", 4));
+    for (const QByteArray& large : { zip, understated }) {
+        const Result<QByteArray> read = fileInZip(large, ".yaml", size / 2);
+        QVERIFY(!read);
+        QVERIFY2(read.error().detail.contains(u"ZIP archive"), qPrintable(read.error().detail));
+    }
+    QVERIFY(fileInZip(zip, ".yaml", size / 2).error().detail.contains(u"larger than 512 KiB"));
+
+    const std::pair<QByteArray, const char*> archives[] = { { zip.chopped(30), "damaged" },
+        { patched(directory + 16, "sum!"), "damaged" }, { patched(directory + 8, "\x01"), "encrypted" },
+        { QByteArray(zip).replace(".yaml", ".html"), "no .yaml file" },
+        { zip + QByteArray(32 * size, ' '), "larger than 32768 KiB" } };
+    for (const auto& [bytes, cause] : archives) {
+        const Result<ConnectionImport> read = parseConnectionExport(bytes);
+        QVERIFY2(!read && read.error().kind == ErrorKind::Usage, cause);
+        QVERIFY2(read.error().detail.contains(QLatin1StringView(cause)), qPrintable(read.error().detail));
+    }
+}
+
+void ConnectionImportTest::yamlIsReadWithinLimits()
+{
+    const std::pair<const char*, const char*> passwords[] = { { "007", "007" }, { "no", "no" }, { "'null'", "null" },
+        { "null", "" }, { R"("a\x41\tb")", "aA\tb" }, { "|-\n    a: b", "a: b" } };
+    for (const auto& [written, password] : passwords) {
+        const QByteArray list = "---\n- addr: h\n  password: " + QByteArray(written) + "\n---\n";
+        QCOMPARE(imported(list).connections.value(0).password.reveal(), QByteArray(password));
+    }
+
+    const auto nested = [](int levels) -> QByteArray { return QByteArray(levels, '[') + QByteArray(levels, ']'); };
+    QVERIFY(parsePlainYaml(nested(33)));
+    QVERIFY(!parsePlainYaml(nested(34)));
+    QVERIFY(!parsePlainYaml(nested(100'000)));
+    QVERIFY(!parsePlainYaml(QByteArray("- ").repeated(100'000)));
+
+    for (const char* second :
+        { "  user: *host", "  password: !!binary /w==", "  password: k\xFCx", "  password: 'open", "--- other" }) {
+        const Result<ConnectionImport> read = parseConnectionExport("- addr: &host h\n" + QByteArray(second) + '\n');
+        QVERIFY2(!read, second);
+        QVERIFY2(read.error().detail.startsWith(u"line 2 "), qPrintable(read.error().detail));
     }
 }
 

@@ -1,0 +1,5 @@
+- &a {name: !!str a, addr: h}
+- &b [*a, *a]
+- <<: *a
+  ? [x]
+  : y
