@@ -410,11 +410,7 @@ void AlertFileParser::readStates(const QString& value)
 
 void AlertFileParser::readTime(const QString& value, Milliseconds& time)
 {
-    QString typed = value.toLower();
-    typed.remove(QLatin1Char(' '));
-    static const QRegularExpression longUnit(QStringLiteral("(?<=\\d)(?!ms$)(s|m|h|d)(ec|in|our|ay|econd|inute)?s?$"));
-    typed.replace(longUnit, QStringLiteral("\\1"));
-    if (const std::optional<Milliseconds> read = typedDuration(typed, 1s))
+    if (const std::optional<Milliseconds> read = typedDuration(QString(value).remove(u' '), 1s))
         time = *read;
     else
         fault(AlertText::tr("'%1': expected a duration such as 500ms, 30s, 5m, 2h or 1d").arg(value));

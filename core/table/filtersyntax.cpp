@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/suspicions.h"
+#include "base/config/typedduration.h"
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "families/familyregistry.h"
@@ -156,30 +157,12 @@ QString FilterParser::readValue(FilterClause& clause)
 /// `90` (seconds), `1.5m`, `5 minutes`, `1h30m`, and `1 m 34 s` as the table prints it.
 std::optional<qint64> FilterParser::readDuration()
 {
-    static const QRegularExpression part(
-        QStringLiteral(R"(\s*([0-9]+\.?[0-9]*|\.[0-9]+)\s*(?:(ms|msecs?|milliseconds?)|(s|secs?|seconds?))"
-                       R"(|(m|mins?|minutes?)|(h|hrs?|hours?)|(d|days?))(?=[\s0-9]|\z))"),
-        QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression bare(QStringLiteral(R"([0-9]+\.?[0-9]*|\.[0-9]+)"));
-    static constexpr std::array<double, 5> unitMs { 1, 1000, 60'000, 3'600'000, 86'400'000 };
     constexpr double century = 100 * 365 * 86'400'000.0;
-    std::optional<double> total;
-    int previousUnit = int(unitMs.size());
-    for (QRegularExpressionMatch match = matchHere(part); match.hasMatch(); match = matchHere(part)) {
-        const int unit = match.lastCapturedIndex() - 2;
-        if (unit >= previousUnit)
-            break;
-        total = total.value_or(0) + match.captured(1).toDouble() * unitMs[size_t(unit)];
-        previousUnit = unit;
-        m_at = match.capturedEnd();
-    }
-    if (const QRegularExpressionMatch match = matchHere(bare); !total && match.hasMatch()) {
-        total = match.captured().toDouble() * unitMs[1];
-        m_at = match.capturedEnd();
-    }
-    if (!readWord().isEmpty() || !total)
+    const std::optional<LeadingDuration> read = leadingDuration(m_text.sliced(m_at), std::chrono::seconds(1));
+    m_at += read ? read->length : 0;
+    if (!readWord().isEmpty() || !read)
         return {};
-    return qint64(std::round(std::min(*total, century)));
+    return qint64(std::round(std::min(read->ms, century)));
 }
 
 void FilterParser::readComparison(FilterClause& clause, const QString& name)

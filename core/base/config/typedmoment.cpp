@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/config/typedmoment.h"
 
+#include "base/config/typedduration.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 #include <QTimeZone>
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <optional>
 
 namespace lockscope {
@@ -44,20 +45,9 @@ QRegularExpressionMatch takeMomentPart(const QString& pattern, QString& text)
 /// `2h`, `-90s`, `1h30m`, `2 hours ago`, in milliseconds.
 std::optional<qint64> timeAgo(QString text)
 {
-    static constexpr std::array<std::pair<const char*, qint64>, 6> units { { { "w|weeks?", 7 * momentDayMs },
-        { "d|days?", momentDayMs }, { "h|hrs?|hours?", 3'600'000 }, { "m|mins?|minutes?", 60'000 },
-        { "s|secs?|seconds?", 1000 }, { "ms|msecs?|milliseconds?", 1 } } };
-    constexpr double centuryMs = 100.0 * 365 * momentDayMs;
     takeMomentPart(QStringLiteral("^[-\u2212]|\\s+ago$"), text);
-    double sum = 0;
-    bool hasPart = false;
-    for (const auto& [names, unitMs] : units) {
-        const QRegularExpressionMatch part = takeMomentPart(
-            QStringLiteral("^(\\d+\\.?\\d*|\\.\\d+) ?(?:%1)(?![a-z])").arg(QLatin1StringView(names)), text);
-        hasPart = hasPart || part.hasMatch();
-        sum += part.captured(1).toDouble() * double(unitMs);
-    }
-    return hasPart && text.isEmpty() && sum <= centuryMs ? std::optional(qint64(std::round(sum))) : std::nullopt;
+    const std::optional<Milliseconds> ago = typedDuration(text, {});
+    return ago && !text.startsWith(u'+') ? std::optional<qint64>(ago->count()) : std::nullopt;
 }
 
 std::optional<qint64> unixTime(const QString& text)

@@ -36,7 +36,14 @@ void TypedDurationTest::isReadAsPeopleWriteIt_data()
     row("", {});
     row("s", {});
     row("5x", {});
-    row("5sec", {});
+    row("5sec", 5s);
+    row("2 Hours", 2h);
+    row("1w", 168h);
+    row("1h 2m 3s 4ms", 3'723'004ms);
+    row("1 m 34 s", 94s);
+    row("+5s", 5s);
+    row("30s1m", {});
+    row("1e999s", {});
     row("-5s", {});
     row("nan", {});
     row("inf", {});

@@ -67,7 +67,7 @@ void TypedMomentTest::isRefused_data()
 {
     QTest::addColumn<QString>("advice");
     for (const char* typed : { " ", "soon", "12", "25:00", "13:00 pm", "2025-02-30", "2025-07-01 03.12", "2h tomorrow",
-             "99999999d", "03:12 +2500" })
+             "+2h", "99999999d", "03:12 +2500" })
         QTest::newRow(typed) << QString();
     QTest::newRow("2024-10-27 02:30") << QStringLiteral("2024-10-27T02:30:00+01:00");
     QTest::newRow("2025-03-30 02:30") << QString();
