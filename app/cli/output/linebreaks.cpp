@@ -36,36 +36,15 @@ QString lineWithSafeBreaks(const QString& line, int cells)
     return command == line.size() ? lines.chopped(1) : QString(lines + line.sliced(command));
 }
 
-/// A screen cannot leave a long word to the terminal. `continuation` ends each line that is cut.
-void appendCutLine(QStringList& lines, const QString& line, int cells, const QString& continuation)
-{
-    lines += QString();
-    int used = 0;
-    for (const char32_t point : line.toStdU32String()) {
-        if (used > 0 && used + cellsOf(point) > cells) {
-            lines.last() += continuation;
-            lines += QString();
-            used = 0;
-        }
-        lines.last() += QString::fromUcs4(&point, 1);
-        used += cellsOf(point);
-    }
-}
-
 void appendWrapped(QStringList& lines, const QString& text, int cells, bool isCommand)
 {
     static const QRegularExpression shellWord(QStringLiteral(R"((?:'[^']*'|\\.|\S)+)"));
     const QString continuation = isCommand && cellWidth(text) > cells ? QStringLiteral(" \\") : QString();
-    const int room = std::max(cells - int(continuation.size()), 1);
-    WordWrap wrap(room);
+    WordWrap wrap(std::max(cells - int(continuation.size()), 1));
     for (QRegularExpressionMatchIterator words = shellWord.globalMatch(text); isCommand && words.hasNext();)
         wrap.keepWhole(words.next().captured());
 
-    for (const QStringList parts = wrap.line({}, text).chopped(1).split(u'\n'); const QString& part : parts) {
-        appendCutLine(lines, part, room, continuation.trimmed());
-        lines.last() += continuation;
-    }
-    lines.last().chop(continuation.size());
+    lines += wrap.screenLines(text, continuation);
 }
 
 } // namespace

@@ -75,4 +75,25 @@ QString WordWrap::line(const QString& start, const QString& text) const
     return result + u'\n';
 }
 
+QStringList WordWrap::screenLines(const QString& text, const QString& continuation) const
+{
+    QStringList lines;
+    for (const QStringList parts = line({}, text).chopped(1).split(u'\n'); const QString& part : parts) {
+        lines += QString();
+        int used = 0;
+        for (const char32_t point : part.toStdU32String()) {
+            if (used > 0 && used + cellsOf(point) > m_cells) {
+                lines.last() += continuation.trimmed();
+                lines += QString();
+                used = 0;
+            }
+            lines.last() += QString::fromUcs4(&point, 1);
+            used += cellsOf(point);
+        }
+        lines.last() += continuation;
+    }
+    lines.last().chop(continuation.size());
+    return lines;
+}
+
 } // namespace lockscope

@@ -22,6 +22,9 @@ public:
     /// `start` and `text` with a final line break. Further lines are indented as far as `start` is wide. A word that
     /// is wider than the terminal has a line of its own.
     [[nodiscard]] QString line(const QString& start, const QString& text) const;
+    /// For a screen, which cannot leave a long word to the terminal: such a word is cut. The width must be above 0.
+    /// Every line but the last also ends with `continuation`, without its spaces where a word was cut.
+    [[nodiscard]] QStringList screenLines(const QString& text, const QString& continuation) const;
 
 private:
     [[nodiscard]] QStringList words(const QString& text) const;
