@@ -171,7 +171,6 @@ AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertG
     const QList<AlertRule>& rules, const AlertMoment& moment)
 {
     const QString lockName = QStringLiteral("lock");
-    const QString groupName = QStringLiteral("group");
     AlertSubject subject { qint32(numberIn(json, "db")), bytesIn(json, "key") };
     subject.count = numberIn(json, "count");
     subject.isCarried = true;
@@ -183,8 +182,7 @@ AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertG
         const QString name = kept.value(QStringLiteral("rule")).toString();
         const auto rule = std::find_if(
             rules.cbegin(), rules.cend(), [&name](const AlertRule& one) { return one.isOn && one.name == name; });
-        // Earlier versions had one group for all findings of a lock.
-        const qint64 group = kept.value(groupName).toInteger(json.value(groupName).toInteger(-1));
+        const qint64 group = kept.value(u"group").toInteger(-1);
         if (rule == rules.cend() || group < 0 || group >= std::ssize(groups))
             continue;
         AlertFinding finding { rule - rules.cbegin(), momentFromJson(kept.value(QStringLiteral("since"))),
@@ -193,7 +191,7 @@ AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertG
             finding.endsAt = moment.now + Milliseconds(ends);
         finding.fewestWaiters = qint32(numberIn(kept, "waiters"));
         finding.isReady = kept.value(QStringLiteral("ready")).toBool();
-        finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool(groups[size_t(group)]->isTold);
+        finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool();
         finding.evidence = kept.value(QStringLiteral("evidence")).toString();
         if (kept.contains(QStringLiteral("ended_hold_ms")))
             finding.endedHoldMs = numberIn(kept, "ended_hold_ms");
@@ -278,8 +276,10 @@ AlertMemory alertMemoryFrom(const QJsonObject& memory, const QList<AlertRule>& r
         group.state = group.last.state;
         group.isTold = json.value(QStringLiteral("told")).toBool();
         group.isPendingTold = json.value(QStringLiteral("pending_told")).toBool();
-        group.toldAs = { json.value(QStringLiteral("told_rule")).toString(group.last.rule),
-            alertSeverityByName(json.value(QStringLiteral("told_severity")).toString()).value_or(group.last.severity) };
+        group.toldAs = {
+            json.value(QStringLiteral("told_rule")).toString(),
+            alertSeverityByName(json.value(QStringLiteral("told_severity")).toString()).value_or(AlertSeverity::Warning)
+        };
         group.lastJoined = moment.now - Milliseconds(numberIn(json, "joined_ms"));
         group.endedAt = moment.now - Milliseconds(numberIn(json, "ended_ms"));
         group.lastMembers = size_t(group.last.keyCount);

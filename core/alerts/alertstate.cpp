@@ -52,7 +52,8 @@ HookRun runFromJson(const QJsonObject& json)
 /// An object that one of our own files holds; empty where there is no file.
 Result<QJsonObject> readObject(const QString& path)
 {
-    return readVersionedJson(path, mostStateBytes, { .newest = stateVersion, .oldest = 0 });
+    return readVersionedJson(
+        path, mostStateBytes, { .newest = stateVersion, .oldest = 0, .store = JsonStore::AlertState });
 }
 
 /// An object of this version, whose fields `write` adds.
@@ -98,12 +99,9 @@ void writeStoredSpot(JsonWriter& json, const BlindSpot& spot)
     json.endArray();
 }
 
-/// Older files say only whether the coverage was partial.
 Coverage storedCoverage(const QJsonObject& state)
 {
     const QJsonArray spots = state.value(QStringLiteral("blind_spots")).toArray();
-    if (spots.isEmpty() && state.value(QStringLiteral("partial")).toBool())
-        return {};
     Coverage coverage = Coverage::complete();
     for (const QJsonValue& spot : spots)
         coverage.add({ blindSpotKind(spot[0].toString()).value_or(BlindSpot::Kind::NotAssessed), spot[1].toString(),

@@ -5,21 +5,12 @@
 
 #include <QDateTime>
 #include <QJsonArray>
-#include <QRegularExpression>
 
 namespace lockscope {
 
 namespace {
 
 QString text(const QJsonObject& json, const char* name) { return json.value(QLatin1StringView(name)).toString(); }
-
-/// Earlier versions stored the password command, and a restored alert is sent again.
-QString storedCommand(const QJsonObject& json, const char* name)
-{
-    static const QRegularExpression option(
-        QStringLiteral(R"( --password-command[ =](?:\$'(?:[^'\\]|\\.)*'|'[^']*'|\\.|[^\s'\\])+)"));
-    return text(json, name).remove(option);
-}
 
 void writeLock(JsonWriter& json, const NoticedLock& lock)
 {
@@ -160,11 +151,11 @@ Notice noticeFromJson(const QJsonObject& json)
     notice.holder = text(json, "holder");
     notice.cause = text(json, "cause");
     notice.evidence = text(json, "evidence");
-    notice.diagnose = storedCommand(json, "diagnose");
-    notice.look = storedCommand(json, "look");
-    notice.mend = storedCommand(json, "mend");
+    notice.diagnose = text(json, "diagnose");
+    notice.look = text(json, "look");
+    notice.mend = text(json, "mend");
     notice.server = text(json, "server");
-    notice.trace = storedCommand(json, "trace");
+    notice.trace = text(json, "trace");
     const QJsonArray joined = json.value(QStringLiteral("joined")).toArray();
     for (const NoticedLock& lock : std::as_const(notice.locks)) {
         if (joined.contains(displayText(lock.key)))

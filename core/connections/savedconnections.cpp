@@ -124,16 +124,6 @@ Result<QList<ConnectionSpec>> readSpecs(const QJsonObject& object, const QJsonAr
 /// One text is a list of one.
 QJsonArray listOf(const QJsonValue& value) { return value.isString() ? QJsonArray { value } : value.toArray(); }
 
-/// Whether a password stands in one of the texts that are shown.
-bool holdsSecret(const QJsonObject& object)
-{
-    QStringList texts { textOf(object, "name"), textOf(object, "note") };
-    const QJsonArray uris = listOf(fieldOf(object, "uris"));
-    for (const QJsonValue& uri : uris)
-        texts += uri.toString();
-    return std::ranges::any_of(texts, [](const QString& one) { return withoutSecrets(one, LoneWord::Judged) != one; });
-}
-
 void removeField(QJsonObject& object, const char* name)
 {
     // Qt 6.8 can crash when it looks up a null key.
@@ -518,7 +508,6 @@ Result<SavedConnections> parseSavedConnections(const QByteArray& text)
     const QJsonArray connections = root.value(QLatin1StringView("connections")).toArray();
     QSet<QString> ids;
     for (const QJsonValue& value : connections) {
-        book.heldSecrets = book.heldSecrets || holdsSecret(value.toObject());
         QStringList doubts;
         Result<SavedConnection> connection = readConnection(value.toObject(), doubts);
         const QString name = shownName(textOf(value.toObject(), "name"));

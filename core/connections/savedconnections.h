@@ -81,9 +81,6 @@ struct SavedConnections {
     QStringList doubts; ///< of entries that are used, though not all of them was understood
     QJsonArray unread; ///< those entries; written back as they are, without passwords
     QJsonObject root; ///< the file without its entries; what is not known here is written back, too
-    /// A password stood in the file's text: of an earlier version, which took redis://PASSWORD@host for a user, or
-    /// written by hand. Here is none.
-    bool heldSecrets = false;
 
     [[nodiscard]] const SavedConnection* byId(const QString& id) const; ///< null: none
     /// By name, or by `GROUP/NAME` where a name stands twice. Errors: Usage, naming what there is.
@@ -107,8 +104,8 @@ public:
     explicit SavedConnectionsFile(const QString& path = {});
 
     [[nodiscard]] const QString& path() const { return m_path; }
-    /// An absent file is an empty book. One with secrets in it is written anew without them, unless another program
-    /// keeps it locked. Errors: as parseSavedConnections, and Storage.
+    /// An absent file is an empty book. Writes nothing: a password in the file is left out of the book, and so out of
+    /// the file at the next update. Errors: as parseSavedConnections.
     [[nodiscard]] Result<SavedConnections> load() const;
     using Change = std::function<void(SavedConnections&)>;
     /// Answers the book as it is then. A file that cannot be read is left as it is. Waits up to five seconds for
@@ -120,7 +117,6 @@ public:
     [[nodiscard]] Result<QString> setAside() const;
 
 private:
-    [[nodiscard]] Result<SavedConnections> read() const;
     [[nodiscard]] Result<SavedConnections> write(const Change& change) const;
 
     QString m_path;

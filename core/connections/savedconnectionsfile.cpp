@@ -28,15 +28,6 @@ SavedConnectionsFile::SavedConnectionsFile(const QString& path)
 
 Result<SavedConnections> SavedConnectionsFile::load() const
 {
-    Result<SavedConnections> book = read();
-    // Where it cannot be written, it is at least not shown.
-    if (book && book->heldSecrets)
-        (void)tryUpdate([](SavedConnections&) {});
-    return book;
-}
-
-Result<SavedConnections> SavedConnectionsFile::read() const
-{
     if (!QFileInfo::exists(m_path))
         return SavedConnections();
     const Result<QByteArray> text = readText(m_path, largestFile);
@@ -50,7 +41,7 @@ Result<SavedConnections> SavedConnectionsFile::read() const
 
 Result<SavedConnections> SavedConnectionsFile::write(const Change& change) const
 {
-    Result<SavedConnections> book = read();
+    Result<SavedConnections> book = load();
     if (!book)
         return book;
     change(*book);

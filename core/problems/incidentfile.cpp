@@ -227,7 +227,8 @@ QString incidentFileOf(const QString& recording)
 
 Result<QList<RecordedIncident>> readIncidents(const QString& file)
 {
-    const Result<QJsonObject> stored = readVersionedJson(file, 2 * mostIncidentFileBytes, { incidentFileVersion });
+    const Result<QJsonObject> stored = readVersionedJson(
+        file, 2 * mostIncidentFileBytes, { .newest = incidentFileVersion, .store = JsonStore::Incidents });
     if (!stored)
         return fail(stored.error());
     if (!stored->isEmpty() && !stored->value(u"incidents").isArray())
@@ -235,12 +236,6 @@ Result<QList<RecordedIncident>> readIncidents(const QString& file)
 
     QList<RecordedIncident> incidents;
     IncidentDecoder::read(stored->value(u"incidents"), incidents);
-
-    // Version 0.5.0 did not mark the incidents of alerts. The problem `no_handover` always has waiters.
-    for (RecordedIncident& incident : incidents) {
-        if (incident.rule == ruleName(Rule::NoHandover) && !incident.wasContended && !incident.alerts.isEmpty())
-            incident.isAlertOnly = true;
-    }
     return incidents;
 }
 

@@ -22,7 +22,7 @@ Result<QJsonObject> parseVersionedJson(const QByteArray& text, JsonVersions vers
     if (version < versions.oldest)
         return fail(ErrorKind::Unreadable,
             QCoreApplication::translate("lockscope::VersionedJson", "the file has no valid \"version\" field"));
-    return object;
+    return migratedJson(versions.store, std::move(object));
 }
 
 Result<QJsonObject> readVersionedJson(const QString& path, qint64 largestBytes, JsonVersions versions)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/files/jsonmigration.h"
 #include "base/result.h"
 
 #include <QJsonObject>
@@ -14,6 +15,7 @@ namespace lockscope {
 struct JsonVersions {
     int newest = 1;
     int oldest = 1;
+    JsonStore store = JsonStore::Unchanged; ///< selects the steps of migratedJson()
 };
 
 /// `text` is as plainText() makes it. Errors: NotSupported for a later version, whose file the caller must not replace;

@@ -23,21 +23,6 @@ constexpr qint64 overlapToleranceMs = 2000;
 constexpr int holdsOfSlowTail = 3;
 /// The locks of one dead process are deleted within this time of each other.
 constexpr qint64 oneCleanupMs = 1000;
-/// Keeps what versions up to 0.5.0 stored for the group `*`, for the keys that now have groups of their own.
-constexpr const char* formerStarGroup = "**";
-
-QJsonArray withFormerStarGroup(const QJsonArray& patterns)
-{
-    QJsonArray all = patterns;
-    for (const QJsonValue& saved : patterns) {
-        QJsonObject copy = saved.toObject();
-        if (copy.value(u"pattern").toString() != u"*" || copy.contains(u"identifiers_only"))
-            continue;
-        copy.insert(u"pattern", QString::fromLatin1(formerStarGroup));
-        all.append(copy);
-    }
-    return all;
-}
 
 } // namespace
 
@@ -256,21 +241,20 @@ QByteArray HoldHistory::toJson() const
 
 bool HoldHistory::addFromJson(const QByteArray& text)
 {
-    const Result<QJsonObject> document = parseVersionedJson(text, { jsonVersion });
+    const Result<QJsonObject> document
+        = parseVersionedJson(text, { .newest = jsonVersion, .store = JsonStore::HoldTimes });
     if (!document)
         return false;
     const auto countIn
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
     m_lockKeys.addStored(document->value(QStringLiteral("lock_keys")).toArray());
 
-    // Version 1.0.0 added this field when it began to learn by job.
-    const bool hasFormerGroups = !document->contains(u"lock_keys");
-    const QJsonArray patterns = withFormerStarGroup(document->value(QStringLiteral("patterns")).toArray());
+    const QJsonArray patterns = document->value(QStringLiteral("patterns")).toArray();
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
         pattern.used = true;
-        if (hasFormerGroups || saved[QStringLiteral("former_group")].toBool())
+        if (saved[QStringLiteral("former_group")].toBool())
             pattern.isFormerGroup = true;
         pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
         if (const int tail = saved[QStringLiteral("slow_tail")].toInt();

@@ -5,6 +5,7 @@
 #include "alerts/noticejson.h"
 #include "assessment/assessment.h"
 #include "base/durationtext.h"
+#include "base/files/jsonmigration.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -200,7 +201,9 @@ public:
     void restart(const QList<AlertRule>& rules) { restart(rules, m_judge->memory(moment())); }
     void restart(QList<AlertRule> rules, const QByteArray& saved)
     {
-        const QJsonObject memory = QJsonDocument::fromJson(saved).object();
+        QJsonObject state;
+        state.insert(u"memory", QJsonDocument::fromJson(saved).object());
+        const QJsonObject memory = migratedJson(JsonStore::AlertState, state).value(u"memory").toObject();
         m_judge = std::make_unique<AlertJudge>(AlertSetting { QStringLiteral("10.0.0.5:6379"), {} });
         m_judge->setRules(rules, moment());
         m_judge->remember(memory, moment());

@@ -80,7 +80,7 @@ void KubeAccessTest::targetsSurviveUrisAndFiles()
         .entry = {} });
     QVERIFY(connectionBookText(book).contains("\"kube_secret\": \"redis:password\""));
     const Result<SavedConnections> read = parseSavedConnections(connectionBookText(book));
-    QVERIFY(read->connections == book.connections && read->doubts.isEmpty() && !read->heldSecrets);
+    QVERIFY(read->connections == book.connections && read->doubts.isEmpty());
 }
 
 void KubeAccessTest::untrustedTextSuppliesNoOption()

@@ -125,15 +125,10 @@ void SavedConnectionsTest::passwordsOfEarlierVersionsAreRemoved()
     QCOMPARE(at(2).specs[1].user, QStringLiteral("app1"));
     QCOMPARE(at(3).specs[0].user, QStringLiteral("ops"));
     QCOMPARE(at(4).specs[0].user, QStringLiteral("svc2"));
-    // Looking at it is enough to clean the file, once.
+    QCOMPARE(fileContents(file.path()), earlier);
+    QVERIFY(file.update([](SavedConnections&) {}));
     const QByteArray cleaned = fileContents(file.path());
     QVERIFY2(!cleaned.contains("s3cret-word"), cleaned.constData());
-    // A name and a note that make a command only together would be cleaned at every start.
-    QVERIFY(!parseSavedConnections(
-        R"({"version":1,"connections":[{"name":"the redis-cli one","note":"sits at\n -a desk"}]})")
-                 ->heldSecrets);
-    QVERIFY(book->heldSecrets);
-    QVERIFY(!file.load()->heldSecrets);
     QCOMPARE(file.load()->connections, book->connections);
     QCOMPARE(fileContents(file.path()), cleaned);
 }
