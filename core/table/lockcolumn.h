@@ -95,4 +95,7 @@ struct LockSort {
     friend bool operator==(const LockSort&, const LockSort&) = default;
 };
 
+/// What is wrong first, then what is held longest: a row moves only when a lock begins, ends or goes wrong.
+inline constexpr LockSort usualLockSort { LockColumn::State, Qt::DescendingOrder };
+
 } // namespace lockscope

@@ -273,7 +273,7 @@ void SourceRules::checkWrites(const File& file)
 {
     // A database that others may make at the same moment; standard output; bytes in memory.
     static const QStringList exceptions { QStringLiteral("core/audit/auditappender.cpp"),
-        QStringLiteral("app/cli/main.cpp"), QStringLiteral("ui/locktable/locktablelayout.cpp") };
+        QStringLiteral("app/cli/main.cpp"), QStringLiteral("ui/common/savedlayout.cpp") };
     static const QRegularExpression words(QStringLiteral(R"(\b(QSaveFile|QSettings|ofstream|fopen|WriteOnly)\b)"));
     const QString code = withoutCommentsAndStrings(file.text);
     for (auto matches = words.globalMatch(code); matches.hasNext() && !exceptions.contains(file.path);) {

@@ -10,6 +10,7 @@
 #include "base/projection.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/truthword.h"
+#include "common/settingsmigration.h"
 #include "connections/kubeaccess.h"
 #include "operations/model/safetysettings.h"
 
@@ -146,7 +147,7 @@ QString faultOfEntry(const IniFile& ini, const IniFile::Entry& entry)
         return entry.name.compare(QLatin1StringView(known.key), Qt::CaseInsensitive) == 0;
     });
     // Other versions store layouts that this one does not know.
-    if (entry.value.startsWith('@') || entry.value.startsWith("\"@") || entry.name == u"window/timeline")
+    if (entry.value.startsWith('@') || entry.value.startsWith("\"@") || isRetiredSetting(entry.name))
         return {};
     if (setting == std::end(settingTable))
         return SettingsText::tr("unknown setting '%1'").arg(withoutSecrets(entry.name, LoneWord::Judged).left(60));
@@ -175,9 +176,10 @@ public:
 
     [[nodiscard]] QVariant value(Setting setting) const
     {
-        const auto changed = m_changed.constFind(setting);
-        if (changed != m_changed.constEnd())
-            return *changed;
+        if (m_changed.contains(setting))
+            return m_changed.value(setting);
+        if (m_migrated.contains(setting))
+            return m_migrated.value(setting);
 
         const QString key = Settings::keyOf(setting);
         const QMetaType::Type type = entryOf(setting).type;
@@ -202,6 +204,7 @@ private:
     const QString m_file;
     IniFile m_ini;
     std::optional<Error> m_error; // of reading
+    QHash<Setting, QVariant> m_migrated; // of m_ini; written only together with a change
     QHash<Setting, QVariant> m_changed;
 };
 
@@ -210,12 +213,14 @@ void Settings::Store::read()
     m_error.reset();
     if (m_file.isEmpty() || !QFileInfo::exists(m_file)) {
         m_ini = IniFile();
+        m_migrated.clear();
         return;
     }
     if (const Result<IniFile> ini = readIniFile(m_file))
         m_ini = *ini;
     else
         m_error = ini.error();
+    m_migrated = migratedSettings(m_ini);
 }
 
 Status Settings::Store::sync()
@@ -235,11 +240,14 @@ Status Settings::Store::sync()
     if (m_changed.isEmpty())
         return {};
     IniFile ini = m_ini;
-    for (auto [setting, value] : m_changed.asKeyValueRange())
+    QHash<Setting, QVariant> values = m_migrated;
+    values.insert(m_changed);
+    for (auto [setting, value] : values.asKeyValueRange())
         ini.setValue(Settings::keyOf(setting), value);
     if (const Status saved = saveFile(m_file, ini.text()); !saved)
         return saved;
     m_ini = ini;
+    m_migrated.clear();
     m_changed.clear();
     return {};
 }
@@ -247,20 +255,6 @@ Status Settings::Store::sync()
 Settings::Settings(std::shared_ptr<Store> store)
     : m_store(std::move(store))
 {
-    dropSecrets();
-}
-
-// Earlier versions took the password of redis://PASSWORD@host for a user, and wrote it down.
-void Settings::dropSecrets()
-{
-    for (const Setting setting : { Setting::RecentUris, Setting::Environments }) {
-        const QStringList before = value(setting).toStringList();
-        QStringList entries = before;
-        for (QString& entry : entries)
-            entry = withoutSecrets(entry, LoneWord::Judged);
-        if (entries != before)
-            setValue(setting, entries);
-    }
 }
 
 Settings Settings::standard() { return inFile(SafetySettings::standardFile()); }

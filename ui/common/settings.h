@@ -82,7 +82,6 @@ public:
 private:
     class Store;
     explicit Settings(std::shared_ptr<Store> store);
-    void dropSecrets();
     std::shared_ptr<Store> m_store;
 };
 

@@ -10,9 +10,6 @@
 
 namespace lockscope {
 
-/// What is wrong first, then what is held longest: a row moves only when a lock begins, ends or goes wrong.
-inline constexpr LockSort usualLockSort { LockColumn::State, Qt::DescendingOrder };
-
 /// Longest text handed to painting, in characters.
 inline constexpr int paintedTextLimit = 512;
 

@@ -2,6 +2,7 @@
 #include "locktable/locktablelayout.h"
 
 #include "base/async/singleshot.h"
+#include "common/savedlayout.h"
 #include "common/style/characterwidth.h"
 #include "common/style/themestyle.h"
 #include "locktable/columncontents.h"
@@ -10,12 +11,9 @@
 #include "locktable/lockcelldelegate.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
-#include "locktable/savedlayout.h"
 
 #include <QActionGroup>
-#include <QDataStream>
 #include <QHeaderView>
-#include <QIODevice>
 #include <QMenu>
 #include <QScopedValueRollback>
 #include <QTableView>
@@ -203,12 +201,11 @@ void LockTableLayout::showByItself(int section)
 
 QByteArray LockTableLayout::save() const
 {
-    QByteArray saved;
-    QDataStream stream(&saved, QIODevice::WriteOnly);
-    stream.setVersion(QDataStream::Qt_6_0);
     const int sorted = std::clamp(m_header->sortIndicatorSection(), 0, lockColumnCount - 1);
-    stream << layoutVersion << QByteArray(lockColumnSpec(LockColumn(sorted)).id)
-           << (m_header->sortIndicatorOrder() == Qt::DescendingOrder) << m_isKeyFitted << quint8(lockColumnCount);
+    SavedLayout layout;
+    layout.sortColumn = lockColumnSpec(LockColumn(sorted)).id;
+    layout.isDescending = m_header->sortIndicatorOrder() == Qt::DescendingOrder;
+    layout.isKeyFitted = m_isKeyFitted;
     for (int i = 0; i < lockColumnCount; ++i) {
         const bool isHidden = (m_header->isSectionHidden(i) && !m_dropped.contains(i)) || m_shownByItself.contains(i);
         // A hidden section says 0: its width comes back by showing it, at its default.
@@ -216,11 +213,10 @@ QByteArray LockTableLayout::save() const
             : i == int(LockColumn::Key) || m_sizedByHand.contains(i)
             ? m_header->sectionSize(i)
             : charactersWide(lockColumnSpec(LockColumn(i)).window.usual);
-        stream << QByteArray(lockColumnSpec(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
-               << isHidden;
+        layout.columns.append(
+            SavedColumn { lockColumnSpec(LockColumn(i)).id, width, m_header->visualIndex(i), isHidden });
     }
-    stream << knowsTokenColumn;
-    return saved;
+    return savedLayoutBytes(layout);
 }
 
 bool LockTableLayout::restore(const QByteArray& saved)

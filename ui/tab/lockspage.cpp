@@ -46,20 +46,6 @@ struct StoredPanel {
 constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
     StoredPanel { ActionId::ShowMonitor, "monitor", false } };
 
-/// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
-/// "visible".
-bool wasDockShown(const QByteArray& windowState, const StoredPanel& panel)
-{
-    QByteArray name; // in big-endian UTF-16
-    const QByteArray dock = QByteArray(panel.name) + "Dock";
-    for (const char letter : dock)
-        name.append('\0').append(letter);
-    const qsizetype at = windowState.indexOf(name);
-    if (at < 0 || at + name.size() >= windowState.size())
-        return panel.isShownByDefault;
-    return (windowState.at(at + name.size()) & 1) != 0;
-}
-
 QSplitter* splitterOf(Qt::Orientation orientation, std::initializer_list<QWidget*> widgets, int stretched)
 {
     auto* splitter = new QSplitter(orientation);
@@ -241,10 +227,9 @@ void LocksPage::restorePanels()
     if (stored.value(u"groupBy").toString() == u"holder")
         m_lastGrouping = ListGrouping::Holder;
     m_listAndActivity->setChoices(stored.value(u"activity").toObject());
-    const QByteArray docks = m_context.settings.bytes(Setting::WindowState);
     for (const StoredPanel& panel : storedPanels) {
         QAction* action = m_context.registry.action(panel.id);
-        action->setChecked(stored.value(QLatin1StringView(panel.name)).toBool(wasDockShown(docks, panel)));
+        action->setChecked(stored.value(QLatin1StringView(panel.name)).toBool(panel.isShownByDefault));
         connect(action, &QAction::toggled, this, &LocksPage::savePanels);
     }
 }

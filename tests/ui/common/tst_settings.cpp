@@ -138,6 +138,8 @@ void SettingsTest::passwordsOfEarlierVersionsAreRemoved()
             settings.environmentOf({ *parseConnectionUri(QStringLiteral("redis://a:1")) }), Environment::Production);
         QVERIFY(settings.sync());
     }
+    QVERIFY(fileContents(path).contains("s3cret")); // opening writes nothing
+    Settings::inFile(path).setThemeMode(ThemeMode::Dark);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(!file.readAll().contains("s3cret"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktableview.h"
 
+#include "common/settingsmigration.h"
 #include "common/style/motion.h"
 #include "common/style/theme.h"
 #include "locktable/frameclock.h"
@@ -520,14 +521,14 @@ static QByteArray layoutOfVersion1(const QByteArray& sortColumn, int firstHidden
 
 void TestLockTableView::anUntouchedOldLayoutTakesTheNewOrder()
 {
-    m_view->restoreLayout(layoutOfVersion1("remaining", 8));
+    m_view->restoreLayout(migratedLayout(layoutOfVersion1("remaining", 8)));
     QCOMPARE(m_model->sortSpec(), usualLockSort);
     QVERIFY(m_view->isColumnHidden(int(LockColumn::Renewals)));
     // What somebody has chosen stays.
-    m_view->restoreLayout(layoutOfVersion1("key", 8));
+    m_view->restoreLayout(migratedLayout(layoutOfVersion1("key", 8)));
     QCOMPARE(m_model->sortSpec(), (LockSort { LockColumn::Key, Qt::AscendingOrder }));
     QVERIFY(!m_view->isColumnHidden(int(LockColumn::Token)));
-    m_view->restoreLayout(layoutOfVersion1("remaining", 9));
+    m_view->restoreLayout(migratedLayout(layoutOfVersion1("remaining", 9)));
     QCOMPARE(m_model->sortSpec(), (LockSort { LockColumn::Remaining, Qt::AscendingOrder }));
     QVERIFY(!m_view->isColumnHidden(int(LockColumn::Database)));
 }
@@ -540,7 +541,7 @@ void TestLockTableView::aLayoutOfTheFormerTableGainsTheToken()
     m_view->restoreLayout(saved);
     QVERIFY(m_view->isColumnHidden(int(LockColumn::Token)));
 
-    m_view->restoreLayout(saved.chopped(1)); // as version 0.5 wrote it
+    m_view->restoreLayout(migratedLayout(saved.chopped(1))); // as version 0.5 wrote it
     const QHeaderView* header = m_view->horizontalHeader();
     QVERIFY(!m_view->isColumnHidden(int(LockColumn::Token)));
     QCOMPARE(header->visualIndex(int(LockColumn::Token)), header->visualIndex(int(LockColumn::Owner)) + 1);

@@ -263,6 +263,7 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     }
     fixture.settings.setValue(Setting::Panels, QByteArray());
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
+    fixture.start();
     fixture.openFake(QStringLiteral("orders"));
     QVERIFY(!fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
     fixture.action(ActionId::ShowMonitor)->trigger();

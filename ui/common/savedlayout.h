@@ -9,8 +9,6 @@
 namespace lockscope {
 
 inline constexpr quint8 layoutVersion = 2;
-/// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
-inline constexpr quint8 knowsTokenColumn = 1;
 /// The limits of a column's width, in pixels.
 inline constexpr int narrowestSection = 32;
 inline constexpr int widestSection = 4000;
@@ -26,12 +24,16 @@ struct SavedLayout {
     QByteArray sortColumn;
     bool isDescending = false;
     bool isKeyFitted = true;
-    QList<SavedColumn> columns;
+    QList<SavedColumn> columns; ///< empty: the default columns
+    quint8 version = layoutVersion; ///< as read
+    bool knowsTokenColumn = true; ///< as read; stored after the columns since the list has replaced the tree
 };
 
 /// The LockColumn with this stored ID, or -1.
 [[nodiscard]] int columnById(const QByteArray& id);
-/// Reads and upgrades a layout of any version. False if `saved` is no layout; `layout` is then unusable.
+/// False if `saved` is no layout; `layout` is then unusable.
 [[nodiscard]] bool readSavedLayout(const QByteArray& saved, SavedLayout& layout);
+/// Always in the present version.
+[[nodiscard]] QByteArray savedLayoutBytes(const SavedLayout& layout);
 
 } // namespace lockscope
