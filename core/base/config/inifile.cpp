@@ -224,8 +224,8 @@ QByteArray IniFile::text() const { return m_lines.isEmpty() ? QByteArray() : m_l
 
 Result<IniFile> readIniFile(const QString& path)
 {
-    constexpr qint64 largestFile = 4 * 1024 * 1024;
-    const Result<QByteArray> text = readText(path, largestFile);
+    constexpr qint64 largestIniFile = 4 * 1024 * 1024;
+    const Result<QByteArray> text = readText(path, largestIniFile);
     if (!text)
         return fail(text.error());
     if (text->contains('\0'))

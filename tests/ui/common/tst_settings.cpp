@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
 
+#include "common/savedlayout.h"
+#include "common/settingsmigration.h"
 #include "common/widgets/messagestrip.h"
+#include "locktable/savedviews.h"
+#include "shell/storedtabs.h"
 
 #include "operations/model/safetysettings.h"
 #include "redis/connectionuri.h"
+#include "support/buildpaths.h"
 #include "support/savetrials.h"
 #include "support/testfiles.h"
 #include "support/testsupport.h"
@@ -27,6 +32,8 @@ private Q_SLOTS:
     void wrongTypesReadAsDefaults();
     void recentUrisAreBounded();
     void passwordsOfEarlierVersionsAreRemoved();
+    void theSettingsOfAReleaseOpenWhole();
+    void earlierLayoutsAreMigratedInMemory();
     void theRestOfTheFileStays();
     void savingIsSafe();
     void marksThatCannotBeReadCountAsProduction();
@@ -143,6 +150,64 @@ void SettingsTest::passwordsOfEarlierVersionsAreRemoved()
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(!file.readAll().contains("s3cret"));
+}
+
+/// The samples follow the writer of these releases, which is the same in both.
+void SettingsTest::theSettingsOfAReleaseOpenWhole()
+{
+    for (const char* release : { "1.0.0", "1.1.0" }) {
+        const QByteArray sample = fileContents(sourceDir("/tests/core/recording/samples/release-")
+            + QLatin1StringView(release) + QStringLiteral("/lockscope.ini"));
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("lockscope.ini"));
+        QVERIFY(writeFile(path, sample));
+        QVERIFY(migratedSettings(IniFile(sample)).isEmpty());
+        {
+            Settings settings = Settings::inFile(path);
+            QCOMPARE(settings.faults(), QStringList());
+            QCOMPARE(settings.themeMode(), ThemeMode::Dark);
+            QCOMPARE(settings.recentUris().value(1), QStringLiteral("redis://ops@db-2:6379/0"));
+            QCOMPARE(settings.environmentOf({ *parseConnectionUri(QStringLiteral("redis://db-1")) }),
+                Environment::Production);
+            QCOMPARE(settings.bytes(Setting::Panels), QByteArray("{\"details\":false,\"monitor\":true}"));
+            const StoredTabs tabs = parseStoredTabs(settings.bytes(Setting::OpenTabs));
+            QCOMPARE(tabs.tabs.value(0).savedName, QStringLiteral("orders"));
+            SavedLayout layout;
+            QVERIFY(readSavedLayout(settings.bytes(Setting::TableLayout), layout));
+            QCOMPARE(layout.sortColumn, QByteArray("held"));
+            QVERIFY(layout.columns.value(int(LockColumn::Token)).isHidden);
+            const SavedView view = SavedViews(settings).own().value(0);
+            QCOMPARE(view.filter, QStringLiteral("lock:orders:* held>1m"));
+            QCOMPARE(view.layout, settings.bytes(Setting::TableLayout));
+            QCOMPARE(SafetySettings::read(path).maximumLocksPerAct, 5);
+        }
+        QCOMPARE(fileContents(path), sample);
+        QCOMPARE(QDir(folder.path()).entryList(QDir::Files | QDir::Hidden).size(), 1);
+    }
+}
+
+void SettingsTest::earlierLayoutsAreMigratedInMemory()
+{
+    SavedLayout table;
+    table.sortColumn = "key";
+    table.columns = { SavedColumn { "token", 100, 0, true }, SavedColumn { "owner", 100, 1, false } };
+    const QByteArray earlier = savedLayoutBytes(table).chopped(1); // as version 0.5 wrote it
+    IniFile ini("[window]\ntimeline=true\n");
+    ini.setValue(Settings::keyOf(Setting::TableLayout), earlier);
+    ini.setValue(Settings::keyOf(Setting::SavedViews),
+        QByteArray("[{\"name\":\"A\",\"layout\":\"" + earlier.toBase64() + "\"}]"));
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(QStringLiteral("lockscope.ini"));
+    QVERIFY(writeFile(path, ini.text()));
+    {
+        Settings settings = Settings::inFile(path);
+        QCOMPARE(settings.faults(), QStringList());
+        SavedLayout layout;
+        QVERIFY(readSavedLayout(settings.bytes(Setting::TableLayout), layout));
+        QVERIFY(!layout.columns.value(0).isHidden);
+        QCOMPARE(SavedViews(settings).own().value(0).layout, settings.bytes(Setting::TableLayout));
+    }
+    QCOMPARE(fileContents(path), ini.text());
 }
 
 void SettingsTest::recentUrisAreBounded()

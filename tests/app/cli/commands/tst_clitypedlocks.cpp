@@ -153,6 +153,13 @@ void CliTypedLocksTest::tokensOfFiles()
     // It can also be taken again with it.
     QCOMPARE(run(QStringList { QStringLiteral("acquire") } + given).status, 0);
     QCOMPARE(run(QStringList { QStringLiteral("release") } + given).status, 0);
+    // Without a byte-order mark, the bytes are the token's own, even if they resemble UTF-16.
+    const QByteArray wide("w\0o\0r\0k\0e\0r\0", 12);
+    QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
+    file.write(wide);
+    file.close();
+    m_cli.ask({ "SET", "lock:a", wide, "PX", "600000" });
+    QCOMPARE(run(QStringList { QStringLiteral("release") } + given).status, 0);
     // A blank behind it was typed there by somebody.
     QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
     file.write(uuid + " \n");
