@@ -17,6 +17,8 @@ dependencies:
   - cpp-expected
   - zlib
   - zstd
+  - libzip
+  - yaml
   - ncurses
   # The sandbox
   - redis-server

@@ -10,7 +10,7 @@ least_gcc=16 least_clang=14 least_cmake=4.4 least_qt=6.4
 packages_build=(
     binutils libc6-dev ninja-build pkg-config
     qt6-base-dev qt6-svg-dev qt6-l10n-tools
-    libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev
+    libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev libyaml-dev libzip-dev
     qtkeychain-qt6-dev
 )
 packages_run=(
