@@ -173,14 +173,21 @@ function(lockscope_compile_in_batches target)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
+# Uses the precompiled header of `source`, if it has one.
+function(lockscope_reuse_headers target source)
+    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+        target_precompile_headers(${target} REUSE_FROM ${source})
+    endif()
+endfunction()
+
 # Uses the precompiled header of the core. Large batches have none: all cores would wait for it longer than it saves.
 function(lockscope_reuse_core_headers target)
     if(NOT LOCKSCOPE_LARGE_BATCHES)
         target_compile_options(${target} PRIVATE ${hiredis_CFLAGS_OTHER}) # the header was compiled with these
         if(LOCKSCOPE_MODULES)
-            target_precompile_headers(${target} REUSE_FROM lockscope_base)
+            lockscope_reuse_headers(${target} lockscope_base)
         else()
-            target_precompile_headers(${target} REUSE_FROM lockscope_fast)
+            lockscope_reuse_headers(${target} lockscope_fast)
         endif()
     endif()
 endfunction()

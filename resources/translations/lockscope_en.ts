@@ -556,20 +556,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>no token (%1 bytes)</source>
-        <translation>
-            <numerusform>no token (%1 byte)</numerusform>
-            <numerusform>no token (%1 bytes)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 elements)</source>
-        <translation>
-            <numerusform>no token (%1 element)</numerusform>
-            <numerusform>no token (%1 elements)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>

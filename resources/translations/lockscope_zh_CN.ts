@@ -539,6 +539,10 @@
         <source>a Kubernetes Secret requires a Kubernetes target</source>
         <translation>Kubernetes Secret 需要 Kubernetes 目标</translation>
     </message>
+    <message>
+        <source>the file is larger than %1 KiB</source>
+        <translation>文件大于 %1 KiB</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AcquireDialog</name>
@@ -6249,52 +6253,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 的密码： </translation>
     </message>
     <message>
-        <source>key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>family</source>
-        <translation>锁类</translation>
-    </message>
-    <message>
-        <source>confidence</source>
-        <translation>置信度</translation>
-    </message>
-    <message>
-        <source>token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>值</translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 bytes)</source>
-        <translation>
-            <numerusform>没有令牌（%1 字节）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>owner</source>
-        <translation>所有者</translation>
-    </message>
-    <message>
-        <source>remaining</source>
-        <translation>剩余时间</translation>
-    </message>
-    <message>
-        <source>idle</source>
-        <translation>空闲时间</translation>
-    </message>
-    <message>
         <source>live</source>
         <translation>实时</translation>
     </message>
@@ -6319,36 +6277,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>standard output: %1</source>
         <translation>标准输出：%1</translation>
-    </message>
-    <message>
-        <source>mode</source>
-        <translation>模式</translation>
-    </message>
-    <message>
-        <source>holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 elements)</source>
-        <translation>
-            <numerusform>没有令牌（%1 个元素）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>free</source>
-        <translation>空闲</translation>
-    </message>
-    <message>
-        <source>fence</source>
-        <translation>防护令牌</translation>
-    </message>
-    <message>
-        <source>waiters</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>beside</source>
-        <translation>旁边的键</translation>
     </message>
     <message>
         <source>PATTERN</source>
@@ -6515,14 +6443,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障：</translation>
     </message>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>vote</source>
-        <translation>投票</translation>
-    </message>
-    <message>
         <source>not run</source>
         <translation>未运行</translation>
     </message>
@@ -6607,18 +6527,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>  and %1 more holders</source>
         <translation>  以及另外 %1 个持有者</translation>
-    </message>
-    <message>
-        <source>doubt</source>
-        <translation>疑点</translation>
-    </message>
-    <message>
-        <source>holders</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>together</source>
-        <translation>同属一锁</translation>
     </message>
     <message>
         <source>unknown option %1</source>
@@ -6811,14 +6719,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>see %1</source>
         <translation>见 %1</translation>
-    </message>
-    <message>
-        <source>held for</source>
-        <translation>已持有</translation>
-    </message>
-    <message>
-        <source>alive?</source>
-        <translation>存活？</translation>
     </message>
     <message>
         <source>pending</source>
@@ -7025,10 +6925,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Release</source>
         <translation>释放</translation>
-    </message>
-    <message>
-        <source>the lock is not held at this time</source>
-        <translation>该锁当前未被持有</translation>
     </message>
     <message>
         <source>Release it anyway? Type yes: </source>
@@ -7477,18 +7373,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>do not ask for confirmation</source>
         <translation>跳过确认</translation>
-    </message>
-    <message>
-        <source>not a lock: no evidence found</source>
-        <translation>不是锁：未发现依据</translation>
-    </message>
-    <message>
-        <source>possible lock: listed only with --possible</source>
-        <translation>疑似锁：仅在使用 --possible 时列出</translation>
-    </message>
-    <message>
-        <source>no TTL: the lock will never expire</source>
-        <translation>无 TTL：该锁永不过期</translation>
     </message>
     <message>
         <source>show the details of one lock</source>
@@ -8747,18 +8631,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>从此 Kubernetes Secret 读取密码</translation>
     </message>
     <message>
-        <source>fingerprint</source>
-        <translation>指纹</translation>
-    </message>
-    <message>
-        <source>problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
         <source>failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3
 </source>
         <translation>失败的尝试次数：%1，被中断的尝试次数：%2，结束时仍在等待的客户端数：%3
@@ -9681,10 +9553,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>数字形式的 AUDIT_ID</translation>
     </message>
     <message>
-        <source>next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
         <source>Connection options</source>
         <translation>连接选项</translation>
     </message>
@@ -10027,14 +9895,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此服务器还有另一份记录。要读取它，请添加 --in %1</translation>
     </message>
     <message>
-        <source>stored</source>
-        <translation>存储内容</translation>
-    </message>
-    <message>
-        <source>lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
         <source>print the commands for KEY as they arrive, without tokens or values</source>
         <translation>实时输出针对 KEY 的命令，不含令牌和值</translation>
     </message>
@@ -10045,18 +9905,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the trace saw no command for %1</source>
         <translation>追踪未发现针对 %1 的命令</translation>
-    </message>
-    <message>
-        <source>clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>endings</source>
-        <translation>结束方式</translation>
-    </message>
-    <message>
-        <source>unknown: none was recorded</source>
-        <translation>未知：没有记录</translation>
     </message>
     <message>
         <source>(acquired by an unidentified client after %1)</source>
@@ -10161,14 +10009,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>恢复成功的主节点数量不足</translation>
     </message>
     <message>
-        <source>%1 Run: %2</source>
-        <translation>%1请运行：%2</translation>
-    </message>
-    <message>
-        <source>%1; held for %2</source>
-        <translation>%1；已持有 %2</translation>
-    </message>
-    <message>
         <source>Verdict</source>
         <translation>结论</translation>
     </message>
@@ -10215,14 +10055,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>actions may be missing, because the audit log cannot be read: %1</source>
         <translation>无法读取审计日志，因此可能缺少操作记录：%1</translation>
-    </message>
-    <message>
-        <source>lock: a trace found that it blocks clients</source>
-        <translation>锁：追踪发现它阻塞了客户端</translation>
-    </message>
-    <message>
-        <source>deadline</source>
-        <translation>截止时间</translation>
     </message>
     <message>
         <source>Use --verbose for further steps.</source>
@@ -10447,10 +10279,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请使用 &apos;manual bash&apos;、&apos;manual zsh&apos; 或 &apos;manual fish&apos; 获取补全脚本，使用 &apos;manual man&apos; 获取 man 手册页</translation>
     </message>
     <message>
-        <source>multi-lock</source>
-        <translation>联锁</translation>
-    </message>
-    <message>
         <source>With --expect, a failed check changes the exit code only with --fail-on-findings.</source>
         <translation>使用 --expect 时，只有加上 --fail-on-findings，失败的检查才会改变退出码。</translation>
     </message>
@@ -10547,6 +10375,66 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the check is inconclusive: %1</source>
         <translation>检查没有结论：%1</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁组件</translation>
+    </message>
+    <message>
+        <source>Confidence</source>
+        <translation>置信度</translation>
+    </message>
+    <message>
+        <source>Doubt</source>
+        <translation>疑点</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>Decoded</source>
+        <translation>解码内容</translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation>空闲</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>空闲时间</translation>
+    </message>
+    <message>
+        <source>%1 since the key was last read or written</source>
+        <translation>距该键上次被读写已有 %1</translation>
+    </message>
+    <message>
+        <source>Fence</source>
+        <translation>防护令牌</translation>
+    </message>
+    <message>
+        <source>Together</source>
+        <translation>同属一锁</translation>
+    </message>
+    <message>
+        <source>Multi-lock</source>
+        <translation>联锁</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
 </context>
 <context>
@@ -16487,10 +16375,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>隐藏令牌和主机</translation>
     </message>
     <message>
-        <source>Trace this lock</source>
-        <translation>追踪此锁</translation>
-    </message>
-    <message>
         <source>Lockscope could not scan all keys for %1. Search for the whole key instead.</source>
         <translation>Lockscope 无法扫描全部键来查找 %1。请改为搜索完整的键。</translation>
     </message>
@@ -17102,10 +16986,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>存活？</translation>
     </message>
     <message>
-        <source>Waiting</source>
-        <translation>等待</translation>
-    </message>
-    <message>
         <source>Fencing</source>
         <translation>防护</translation>
     </message>
@@ -17230,14 +17110,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: different holder</source>
         <translation>已跳过：持有者不同</translation>
-    </message>
-    <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
     </message>
     <message>
         <source>%1 (new TTL: %2)</source>
@@ -17699,6 +17571,18 @@ To declare what is normal for some keys, add lines like these to
         <source>unknown; last used at %1</source>
         <translation>未知；上次使用于 %1</translation>
     </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentTimeline</name>
@@ -17935,6 +17819,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>List each repetition</source>
         <translation>逐条列出重复项</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::IniFile</name>
+    <message>
+        <source>the file contains null bytes; save it with UTF-8 encoding</source>
+        <translation>文件包含空字节；请以 UTF-8 编码保存</translation>
     </message>
 </context>
 <context>
@@ -29517,26 +29408,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>文件为空</translation>
     </message>
     <message>
-        <source>a string must end on the line where it begins</source>
-        <translation>字符串不能跨行</translation>
-    </message>
-    <message>
-        <source>JSON does not allow comments</source>
-        <translation>JSON 中不能有注释</translation>
-    </message>
-    <message>
-        <source>there is an extra comma</source>
-        <translation>有多余的逗号</translation>
-    </message>
-    <message>
-        <source>remove the backtick (`), which may have been copied from a chat or web page</source>
-        <translation>请删除反引号（`），它可能是从聊天或网页中复制来的</translation>
-    </message>
-    <message>
-        <source>strings must be enclosed in straight double quotes</source>
-        <translation>字符串必须用英文直双引号括起</translation>
-    </message>
-    <message>
         <source>the path is a folder</source>
         <translation>该路径是文件夹</translation>
     </message>
@@ -31645,6 +31516,21 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Continue although the hol&amp;der may have begun another job</source>
         <translation>即使持有者可能已开始另一项任务也继续(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Zip</name>
+    <message>
+        <source>the ZIP archive is damaged or encrypted (%1)</source>
+        <translation>ZIP 压缩包已损坏或已加密（%1）</translation>
+    </message>
+    <message>
+        <source>the file in the ZIP archive is larger than %1 KiB</source>
+        <translation>ZIP 压缩包中的文件大于 %1 KiB</translation>
+    </message>
+    <message>
+        <source>the ZIP archive contains no %1 file</source>
+        <translation>ZIP 压缩包中没有 %1 文件</translation>
     </message>
 </context>
 </TS>

@@ -65,7 +65,7 @@ void WindowWordingTest::noTextAdvisesAnOption()
         u"core/reports/diagnosis/answerreport.cpp"_s, u"core/reports/diagnosis/reportentries.cpp"_s,
         u"core/connections/suggestedcommand.cpp"_s, // the advice is about a command of the CLI
         // The next function checks these.
-        u"core/errors/diagnosis.cpp"_s, u"core/base/errortext.cpp"_s
+        u"core/errors/diagnosis.cpp"_s, u"core/errors/errortext.cpp"_s
     };
     const QDir root(sourceDir());
     qsizetype checked = 0;
