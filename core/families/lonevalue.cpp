@@ -11,7 +11,8 @@ namespace lockscope {
 bool isTokenOrProcess(const QByteArray& value)
 {
     const ValueSense sense = valueSenseOf(value);
-    if (sense.isUnique() || (sense.kind != ValueKind::Holder && !sense.namesHolder))
+    const bool isLabeledProcess = sense.kind == ValueKind::Text && value.toLower().contains("pid");
+    if (sense.isUnique() || (sense.kind != ValueKind::Holder && !sense.namesHolder && !isLabeledProcess))
         return sense.isUnique();
 
     // isUnique() leaves out records, and a process ID that could be a port.

@@ -55,7 +55,7 @@ void PossibleSection::setUpRows()
     m_rows->setFrameShape(QFrame::NoFrame);
     m_rows->setSelectionMode(QAbstractItemView::SingleSelection);
     m_rows->horizontalHeader()->setStretchLastSection(true);
-    m_rows->setMinimumHeight(5 * fontMetrics().height());
+    m_rows->setMinimumHeight(10 * fontMetrics().height()); // the header and about five rows
 
     const int character = characterWidth(fontMetrics());
     m_rows->setColumnWidth(PossibleModel::Key, 36 * character);

@@ -430,6 +430,7 @@ Status Watch::writeSnapshot()
     LockSnapshot snapshot = whole ? *whole : m_mirror.snapshot();
     std::erase_if(
         snapshot.locks, [&](const LockRecord& lock) { return !m_wishes.choice.accepts(lock, snapshot.takenAt); });
+    hidePossibleSecrets(snapshot.locks);
     SaveFile file(m_wishes.snapshotFile);
     const auto write = [&file](const QByteArray& piece) { file.write(piece); };
     writeSnapshotJson(snapshot, write);

@@ -238,7 +238,30 @@ auto rankOfResult(const GroupSummary& group)
         : lead.cause >= LeadCause::JobMissing               ? lead.durationMs / 1000
                                                             : lead.count;
     return std::tuple(std::min(group.result, GroupResult::Working), group.pattern.isEmpty(),
-        isLead ? lead.cause : LeadCause::Remark, isLead && lead.isOfCrowd, isLead ? -weight : 0);
+        isLead ? lead.cause : LeadCause::Remark, isLead ? -weight : 0);
+}
+
+/// An ID is usually older than a stuck lock, so the leads about possible locks follow the order of `keys` instead.
+void orderByLikelihood(QList<GroupSummary>& groups, const QList<PossibleLock>& keys)
+{
+    const auto isPossibleLead = [](const GroupSummary& group) {
+        return group.result == GroupResult::Unverified && group.lead.cause == LeadCause::PossibleLock;
+    };
+    const auto first = std::ranges::find_if(groups, isPossibleLead);
+    const auto last = std::find_if_not(first, groups.end(), isPossibleLead);
+    if (last - first < 2)
+        return;
+
+    QHash<LockPlace, qsizetype> positions;
+    for (qsizetype i = 0; i < keys.size(); ++i)
+        positions.insert({ keys.at(i).database, keys.at(i).key }, i);
+
+    // A key that has refused clients comes first.
+    const auto positionOf = [&positions](const GroupSummary& group) {
+        return group.lead.total > 0 ? -1 : positions.value({ group.database, group.keys.value(0) }, -1);
+    };
+    std::stable_sort(first, last,
+        [&](const GroupSummary& one, const GroupSummary& other) { return positionOf(one) < positionOf(other); });
 }
 
 } // namespace
@@ -267,6 +290,7 @@ void addGroupResults(ProblemReport& report, const ProblemFinder& finder, const s
     }
     poolExpiryLeads(groups, report.problems);
     std::ranges::stable_sort(groups, {}, rankOfResult);
+    orderByLikelihood(groups, finder.possibleLocks());
     report.groups = std::move(groups);
 }
 

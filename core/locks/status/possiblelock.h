@@ -16,6 +16,7 @@ struct PossibleLock {
     SteadyTime deadline = SteadyTime::max();
     SharedLock hold {}; ///< as it was read, for filters and for its doubt; null only in tests
     quint64 crowd = 0; ///< the same for all keys of one crowd; 0: few keys are similar to this one
+    qsizetype kindredKeys = 1; ///< with as many segments and the same first or last one, including this key
     quint8 similarKeys = 1; ///< including this one; unspecified in a crowd
     bool isAgeStorable = false; ///< the age of `hold` may be stored with a fingerprint of its value
     bool isIdleKnown = true; ///< false: `unchangedSince` is only when Lockscope first read the key

@@ -11,8 +11,6 @@ namespace lockscope {
 
 namespace {
 
-/// Names that differ in several words are not similar, but a table of them must not fill the sample.
-constexpr qsizetype mostKeysOfNamespace = 3000;
 constexpr qsizetype mostCrowds = 100'000; ///< more than any program has
 
 } // namespace
@@ -22,12 +20,14 @@ KeyCrowds::Circles KeyCrowds::circlesOf(QByteArrayView key)
     const SimilarNames names = similarNamesOf(key);
     Circles circles;
     for (const SimilarName& name : names)
-        circles.append({ name.hash, mostSimilarKeys });
+        circles.append({ name.hash });
 
     // `session:17:8f3a` differs from its peers in two segments, but both are identifiers.
-    circles.append({ SimilarKeys::formOf(key), mostSimilarKeys });
-    if (names.size() > 2)
-        circles.append({ qHashMulti(2, key.first(names.first().size), names.size()), mostKeysOfNamespace });
+    circles.append({ SimilarKeys::formOf(key) });
+    if (names.size() > 2) {
+        circles.append({ qHashMulti(2, key.first(names.first().size), names.size()), true });
+        circles.append({ qHashMulti(3, key.sliced(names.last().from), names.size()), true });
+    }
     return circles;
 }
 
@@ -36,7 +36,7 @@ bool KeyCrowds::add(const Circles& key)
     const qsizetype before = m_crowds.size();
     for (const Circle& circle : key) {
         const qsizetype others = m_counts[circle.id]++ + (m_areReadsScreened ? 1 : 0);
-        if (others > circle.mostOthers && m_crowds.size() < mostCrowds)
+        if (!circle.isKin && others > mostSimilarKeys && m_crowds.size() < mostCrowds)
             m_crowds.insert(circle.id);
     }
     return m_crowds.size() > before;
@@ -57,11 +57,11 @@ quint64 KeyCrowds::crowdOf(const Circles& key) const
     return crowd == key.end() ? 0 : crowd->id;
 }
 
-qsizetype KeyCrowds::companyOf(const Circles& key) const
+qsizetype KeyCrowds::largestCircle(const Circles& key, bool isKin) const
 {
     qsizetype most = 1;
     for (const Circle& circle : key) {
-        if (circle.mostOthers == mostSimilarKeys)
+        if (circle.isKin == isKin)
             most = std::max(most, m_counts.value(circle.id));
     }
     return most;

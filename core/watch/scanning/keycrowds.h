@@ -15,7 +15,7 @@ public:
     /// A set of similar names.
     struct Circle {
         quint64 id = 0;
-        qsizetype mostOthers = 0; ///< if a key has more others beside it, the circle is a crowd
+        bool isKin = false; ///< the names only begin or end alike, which ranks them lower, but makes no crowd
     };
     using Circles = QVarLengthArray<Circle, 8>;
 
@@ -32,9 +32,13 @@ public:
     /// The ID of the key's crowd; 0 if it is in none.
     [[nodiscard]] quint64 crowdOf(const Circles& key) const;
     /// How many similar keys were counted, including this one.
-    [[nodiscard]] qsizetype companyOf(const Circles& key) const;
+    [[nodiscard]] qsizetype companyOf(const Circles& key) const { return largestCircle(key, false); }
+    /// The same for keys with as many segments and the same first or last one.
+    [[nodiscard]] qsizetype kinOf(const Circles& key) const { return largestCircle(key, true); }
 
 private:
+    [[nodiscard]] qsizetype largestCircle(const Circles& key, bool isKin) const;
+
     QHash<quint64, qsizetype> m_counts; // by circle
     QSet<quint64> m_crowds;
     bool m_areReadsScreened = false;

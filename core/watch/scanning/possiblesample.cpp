@@ -103,7 +103,7 @@ void PossibleSample::note(qint32 database, const LockLook& look, const EarlierHo
         .value = qHashMulti(0, sample.value, sample.size) };
     PossibleLock& lock = entry.lock;
     lock.unchangedSince = reading.receivedAt - std::chrono::seconds(std::max(reading.idleSeconds, 0));
-    lock.isIdleKnown = reading.idleSeconds >= 0;
+    lock.isIdleKnown = reading.idleSeconds >= 0 || look.hints.byEvent;
     lock.deadline = sampledDeadlineOf(reading);
     lock.isAgeStorable = true;
     describePossibleLock(lock, look);
@@ -255,8 +255,11 @@ QList<PossibleLock> PossibleSample::list() const
 {
     if (!m_ranked) {
         QList<PossibleLock>& locks = m_ranked.emplace();
-        for (const Entry& entry : m_entries)
-            locks.emplace_back(entry.lock).similarKeys = quint8(m_crowds.companyOf(entry.circles));
+        for (const Entry& entry : m_entries) {
+            PossibleLock& lock = locks.emplace_back(entry.lock);
+            lock.similarKeys = quint8(m_crowds.companyOf(entry.circles));
+            lock.kindredKeys = m_crowds.kinOf(entry.circles);
+        }
         std::ranges::sort(locks, isLikelierLock);
     }
     return *m_ranked;

@@ -18,7 +18,7 @@ struct LockLook;
 /// its likeliest keys, so that it displaces no other key. No I/O; one thread.
 class PossibleSample {
 public:
-    static constexpr qsizetype mostLoneKeys = 4096;
+    static constexpr qsizetype mostLoneKeys = 10'000;
     static constexpr qsizetype mostCrowdedKeys = 10'000; ///< of all crowds together
     /// Enough to tell a group of a few keys from a large one.
     static constexpr qsizetype mostKeysOfCrowd = 4;

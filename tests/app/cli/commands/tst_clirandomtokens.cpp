@@ -5,6 +5,7 @@
 #include "support/timetoken.h"
 #include "support/tracefixture.h"
 
+#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QUuid>
@@ -83,6 +84,7 @@ private Q_SLOTS:
     void aCachedScriptListsNoKey();
     void theLikeliestKeysAreNamed();
     void aCrowdIsOneLead();
+    void olderIdsDoNotDisplaceALoneLead();
     void aLoneSecretIsNeitherPrintedNorReleased();
     void aPossibleLockIsOnlyALead();
     void aReleaseNeedsPossible();
@@ -175,6 +177,20 @@ void CliRandomTokensTest::aCrowdIsOneLead()
     }
 }
 
+void CliRandomTokensTest::olderIdsDoNotDisplaceALoneLead()
+{
+    RedisPyServer server;
+    for (char letter = 'a'; letter <= 'j'; ++letter)
+        server.abandon(QByteArray("tenant:vel") + letter);
+    server.cli.ask({ "SET", "weekly-report", randomUuidHex() });
+    server.cli.ask(
+        { "EVAL", "return redis.call('RESTORE', KEYS[1], 0, redis.call('DUMP', KEYS[1]), 'REPLACE', 'IDLETIME', 600)",
+            "1", "weekly-report" });
+
+    const QByteArray report = server.run(u"diagnose --no-trace --duration 1s"_s).out;
+    QVERIFY2(report.contains("1. Unverified  weekly-report"), report.constData());
+}
+
 void CliRandomTokensTest::aLoneSecretIsNeitherPrintedNorReleased()
 {
     RedisPyServer server;
@@ -189,6 +205,13 @@ void CliRandomTokensTest::aLoneSecretIsNeitherPrintedNorReleased()
             text.constData());
         QVERIFY2(!text.contains(secret.first(8)), text.constData());
     }
+
+    const QString snapshot = server.cli.path(u"snapshot.json"_s);
+    server.run(u"watch --possible --json --duration 2s --snapshot-at-end "_s + snapshot);
+    QFile saved(snapshot);
+    QVERIFY(saved.open(QIODevice::ReadOnly));
+    const QByteArray contents = saved.readAll();
+    QVERIFY2(contents.contains("master_key") && !contents.contains(secret.first(8)), contents.constData());
 
     server.cli.ask({ "SET", "compute_online_users", secret });
     for (const QString& selection : { u"--filter session"_s, u"--filter online"_s, u"--match *online*"_s })

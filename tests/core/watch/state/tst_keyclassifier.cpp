@@ -94,7 +94,8 @@ void KeyClassifierTest::aLoneTokenIsPossibleUnderAnyName()
     QVERIFY(!keys.read("heartbeat:mailer", -1, "web-3:4242"));
     QVERIFY(!keys.read("greeting:home", -1, "some words here"));
     QVERIFY(!keys.read("compute_online_users", -1, "web-3:8412"));
-    QCOMPARE(keys.classifier.possibleCount(), quint64(5));
+    QVERIFY(!keys.read("access:rebuild", -1, "host=web-3 pid=4242"));
+    QCOMPARE(keys.classifier.possibleCount(), quint64(6));
 
     // Only its name selects such a key for a release.
     ScannedKeys listed({ .possible = true });
@@ -147,10 +148,19 @@ void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
 void KeyClassifierTest::aSharedPrefixMakesNoCrowd()
 {
     ScannedKeys keys;
-    for (int i = 0; i < 300; ++i)
-        keys.read("myapp:" + wordNumber(i) + ':' + wordNumber(i + 1));
+    for (int i = 0; i < 3300; ++i)
+        keys.read("myapp:" + wordNumber(i / 11) + ':' + wordNumber(i / 11) + wordNumber(i % 11));
     keys.read("myapp:password:rotate");
+    keys.read("myapp:billing:close");
     QVERIFY(keys.sample().contains("myapp:password:rotate"));
+    QCOMPARE(keys.sample().constFirst(), "myapp:billing:close");
+
+    // Names that differ in two words are not similar, but a key without any kin is likelier.
+    ScannedKeys tenants;
+    for (int i = 0; i < 100; ++i)
+        tenants.read("tenant:" + wordNumber(i) + ':' + wordNumber(i + 1));
+    tenants.read("weekly-report");
+    QCOMPARE(tenants.sample().constFirst(), "weekly-report");
 }
 
 void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
