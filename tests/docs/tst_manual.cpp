@@ -411,8 +411,8 @@ void ManualTest::whatPeopleSearchForIsOnItsPage()
         { "docs/reference/alerts.md", "silence the [system service]" }, { "docs/runbook.md", "\"read_only\": false" },
         { "docs/reference/installation.md", "apt install ./lockscope-cli_" },
         { "docs/reference/monitoring.md", "rule_files" }, { "docs/reference/command-line.md", "default TTL" },
-        { "docs/reference/command-line.md", "--token-file -" }, { "docs/reference/managed-redis.md", "MemoryDB" },
-        { "docs/reference/managed-redis.md", "Upstash" } };
+        { "docs/reference/command-line.md", "--token-file -" }, { "docs/reference/servers.md", "MemoryDB" },
+        { "docs/reference/servers.md", "Upstash" } };
     for (const auto& [page, fact] : facts)
         QVERIFY2(readPage(QString::fromLatin1(page)).text.contains(QLatin1StringView(fact)), fact);
 }

@@ -16,7 +16,7 @@ The build target `update_families` generates this file.
 
 The [tests](../docs/testing.md#real-libraries) run Redisson 3.52.0 and 4.9.0 (except its latch), Spring Integration 7.2.1, ShedLock 7.10.1, redsync 4.18.2, rueidislock 1.0.80, BullMQ 6.9.14 for Node.js, Huey 3.6.3, redis-py 8.1.0 and 8.2.1, dogpile.cache 1.5.0, RedBeat 2.4.2 and celery-once 3.0.1, as well as Debian's versions of redis-py, dogpile.cache, Symfony and Laravel. Other libraries and versions are described from their source code, and are tested only with imitations of their keys.
 
-The last column says what [`acquire`](../docs/reference/own-locks.md) does once it knows that a key belongs to the family. In the tests, Redisson's locks, Spring Integration, ShedLock, redsync, rueidislock, dogpile.cache and Symfony stay out of such a lock, raise no error, and proceed after its release. Lockscope refuses the locks of BullMQ and Huey, and Redisson's permits and faster multi-lock. Redisson's plain semaphore always counts as held.
+The last column says what [`acquire`](../docs/reference/command-line.md#lock-formats) does once it knows that a key belongs to the family. In the tests, Redisson's locks, Spring Integration, ShedLock, redsync, rueidislock, dogpile.cache and Symfony stay out of such a lock, raise no error, and proceed after its release. Lockscope refuses the locks of BullMQ and Huey, and Redisson's permits and faster multi-lock. Redisson's plain semaphore always counts as held.
 
 | Family | Libraries | Keys | Token | Lease and renewal | After a force-release | `acquire` |
 |---|---|---|---|---|---|---|
@@ -38,7 +38,7 @@ const char* acquireResult(const LockFamily& family)
 constexpr const char* libraryHead = R"(
 ## Library knowledge
 
-[Diagnoses](../docs/reference/groups.md#library-knowledge) also use the `[library]` sections of
+[Diagnoses](../docs/reference/families-file.md#library-knowledge) also use the `[library]` sections of
 [`shipped.conf`](families/shipped.conf).
 
 | Section | Source code that was read | Job records | Setting for the TTL |

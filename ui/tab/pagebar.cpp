@@ -36,7 +36,7 @@ constexpr std::array pageBarEntries {
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
         QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "warning", "reference/window.md#incidents" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
-        "reference/audit-log.md#audit-log" },
+        "reference/force-release.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),
         "server", "reference/window.md#server-page" },
     PageBarEntry { ActionId::ShowStressLab, ActionId::ShowStressLab, QT_TRANSLATE_NOOP("lockscope::PageBar", "Stress"),

@@ -56,8 +56,8 @@ void ManualPagesTest::pagesInSubfoldersAreListedAndLinked()
     Q_EMIT text->anchorClicked(QUrl(u"incidents/deadlock.md"_s));
     QCOMPARE(pages->currentItem()->text(), u"Incident: deadlock"_s);
     QVERIFY(text->toPlainText().contains(u"the deadlock will not clear by itself"));
-    Q_EMIT text->anchorClicked(QUrl(u"../reference/audit-log.md#undo"_s));
-    QCOMPARE(manual.topic(), u"reference/audit-log.md#undo"_s);
+    Q_EMIT text->anchorClicked(QUrl(u"../reference/force-release.md#undo"_s));
+    QCOMPARE(manual.topic(), u"reference/force-release.md#undo"_s);
 }
 
 void ManualPagesTest::theContentsBeginWithTheGuideAndOmitNoPage()
