@@ -54,7 +54,7 @@ qt_add_resources(${core_library} families PREFIX "/families" BASE families OPTIO
     FILES families/shipped.conf families/words.conf)
 qt_add_resources(${core_library} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
-# For those who watch with Prometheus, and for systemd: docs/reference/monitoring.md.
+# For those who watch with Prometheus, and for systemd: docs/reference/recorder.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope")
 install(FILES "systemd/lockscope-record@.service" DESTINATION lib/systemd/system)

@@ -8,7 +8,7 @@ namespace lockscope {
 
 struct ProblemReport;
 
-/// One JSON document without a line end; docs/reference/trace.md describes its fields. `further`: see
+/// One JSON document without a line end; docs/reference/json.md describes its fields. `further`: see
 /// traceToText().
 [[nodiscard]] QByteArray traceToJson(const TraceReport& report, const ProblemReport& further);
 /// The same for a trace without a scan.

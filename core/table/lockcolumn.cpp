@@ -156,6 +156,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .sortText = [](const LockRecord& lock) { return lock.key; } },
     { .column = LockColumn::Family,
         .id = "family",
+        .alias = "library",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "FAMILY"),
         .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "LIBRARY"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),

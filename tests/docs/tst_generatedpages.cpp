@@ -227,7 +227,8 @@ void GeneratedPagesTest::metrics()
     if (text.startsWith(u"# TYPE"))
         text.replace(reversed, uR"(\2\1)"_s);
     QString page = generatedPageHead("Metrics", "the recorder's `/metrics` page")
-        + u"\nSee [Prometheus and systemd](monitoring.md) for the setup and the optional labels.\n\n"
+        + u"\nSee [Prometheus and Grafana](recorder.md#prometheus-and-grafana) for the setup and the optional "
+          u"labels.\n\n"
           "| Metric | Type | Labels | Meaning |\n| --- | --- | --- | --- |\n"_s;
     qsizetype count = 0;
     for (auto matches = metric.globalMatch(text); matches.hasNext(); ++count) {
@@ -278,7 +279,8 @@ void GeneratedPagesTest::examples()
     static const QRegularExpression block(
         uR"(```console (?:scenario=(\S+)|sandbox)\n\$ (lockscope-cli .*)\n((?s).*?)```)"_s);
     const QString stored = sourceText(page);
-    const QString uri = page.endsWith(u"tutorial.md") ? QLatin1StringView(exampleSandboxUri) : "redis://db-1:6379/0"_L1;
+    const bool usesSandbox = page.endsWith(u"tutorial.md") || page.startsWith(u"README");
+    const QString uri = usesSandbox ? QLatin1StringView(exampleSandboxUri) : "redis://db-1:6379/0"_L1;
     QString text;
     qsizetype copied = 0;
     qsizetype count = 0;

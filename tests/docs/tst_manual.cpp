@@ -67,6 +67,26 @@ QStringList allPages()
     return pages;
 }
 
+/// The pages of the reference, without its index and those that a script generates.
+QStringList writtenReferencePages()
+{
+    QStringList pages = allPages();
+    pages.removeIf([](const QString& path) {
+        return !path.startsWith(u"docs/reference/") || path.endsWith(u"/README.md")
+            || readPage(path).text.contains(u"`scripts/update-docs.sh` generates this page");
+    });
+    return pages;
+}
+
+/// Includes the words of the blocks.
+qsizetype wordCountOf(const Page& page)
+{
+    QString whole = page.text;
+    for (const Block& block : page.blocks)
+        whole += block.lines.join(u'\n') + u'\n';
+    return whole.simplified().count(u' ') + 1;
+}
+
 /// The anchors that a page's headings get where it is shown.
 QStringList anchorsOf(const QString& path)
 {
@@ -160,6 +180,9 @@ private Q_SLOTS:
     void theAnimationIsSmall();
     void eachJobHasAShortPage_data();
     void eachJobHasAShortPage();
+    void eachReferencePageIsShortAndHasAnExample_data();
+    void eachReferencePageIsShortAndHasAnExample();
+    void theReferenceKeepsItsWordBudget();
     void publishedPagesKeepTheirPaths();
     void everyCommandAndOptionIsOnAPage();
     void everyErrorStandsBesideItsStatus();
@@ -378,7 +401,7 @@ void ManualTest::eachJobHasAShortPage_data()
 {
     QTest::addColumn<QString>("path");
     for (const char* job : { "installing", "tutorial", "watch-locks", "release-a-lock", "find-out-why",
-             "test-your-own-lock", "test-a-library", "team" })
+             "test-your-own-lock", "test-a-library", "team", "how-lockscope-decides" })
         QTest::newRow(job) << QStringLiteral("docs/%1.md").arg(QLatin1StringView(job));
 }
 
@@ -389,11 +412,35 @@ void ManualTest::eachJobHasAShortPage()
     QVERIFY(filesLinkedFrom(QStringLiteral("docs/README.md")).contains(path));
     QVERIFY(!commandsOf(page).isEmpty());
 
-    QString whole = page.text;
-    for (const Block& block : page.blocks)
-        whole += block.lines.join(u'\n') + u'\n';
-    const qsizetype words = whole.simplified().count(u' ') + 1;
-    QVERIFY2(words < 700, qPrintable(QStringLiteral("%1 words; move details to the reference").arg(words)));
+    const qsizetype words = wordCountOf(page);
+    QVERIFY2(words < 700, qPrintable(QStringLiteral("%1 words; leave out details").arg(words)));
+}
+
+void ManualTest::eachReferencePageIsShortAndHasAnExample_data()
+{
+    QTest::addColumn<QString>("path");
+    for (const QString& path : writtenReferencePages())
+        QTest::newRow(qPrintable(path)) << path;
+}
+
+void ManualTest::eachReferencePageIsShortAndHasAnExample()
+{
+    QFETCH(const QString, path);
+    const Page page = readPage(path);
+    QVERIFY2(!page.blocks.isEmpty(), "show the ordinary case in a code block");
+
+    const qsizetype words = wordCountOf(page);
+    QVERIFY2(words <= 2'200, qPrintable(QStringLiteral("%1 words; move rules beside their code").arg(words)));
+}
+
+/// A limit for each page alone could be met by adding pages.
+void ManualTest::theReferenceKeepsItsWordBudget()
+{
+    qsizetype words = 0;
+    for (const QString& path : writtenReferencePages())
+        words += wordCountOf(readPage(path));
+    QVERIFY2(
+        words > 0 && words <= 23'000, qPrintable(QStringLiteral("%1 words; move rules beside their code").arg(words)));
 }
 
 /// Messages, alerts and users' runbooks link to these pages.
@@ -407,10 +454,10 @@ void ManualTest::publishedPagesKeepTheirPaths()
 
 void ManualTest::whatPeopleSearchForIsOnItsPage()
 {
-    const std::pair<const char*, const char*> facts[] = { { "docs/reference/recordings.md", "default retention" },
+    const std::pair<const char*, const char*> facts[] = { { "docs/reference/recorder.md", "default retention" },
         { "docs/reference/alerts.md", "silence the [system service]" }, { "docs/runbook.md", "\"read_only\": false" },
         { "docs/reference/installation.md", "apt install ./lockscope-cli_" },
-        { "docs/reference/monitoring.md", "rule_files" }, { "docs/reference/command-line.md", "default TTL" },
+        { "docs/reference/recorder.md", "rule_files" }, { "docs/reference/command-line.md", "default TTL" },
         { "docs/reference/command-line.md", "--token-file -" }, { "docs/reference/managed-redis.md", "MemoryDB" },
         { "docs/reference/managed-redis.md", "Upstash" } };
     for (const auto& [page, fact] : facts)

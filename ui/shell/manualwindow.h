@@ -15,7 +15,7 @@ class ManualWindow final : public QWidget {
 public:
     explicit ManualWindow(QWidget* parent = nullptr);
 
-    /// `topic`: a page with an optional anchor, such as `window.md#trace`. False: there is no such page or heading.
+    /// `topic`: a page with an optional anchor, such as `window.md#locks`. False: there is no such page or heading.
     bool showTopic(const QString& topic);
     [[nodiscard]] const QString& topic() const { return m_topic; } ///< the last one that was found
 

@@ -438,7 +438,7 @@ void ShellWindow::showManual()
     m_manual->raise();
     m_manual->activateWindow();
     const DeploymentTab* tab = currentTab();
-    m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("reference/window.md#overview"));
+    m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("reference/window.md"));
 }
 
 JumpScope ShellWindow::jumpScope()

@@ -32,13 +32,13 @@ struct PageBarEntry {
 
 constexpr std::array pageBarEntries {
     PageBarEntry { ActionId::FocusTable, ActionId::FocusTable, QT_TRANSLATE_NOOP("lockscope::PageBar", "Locks"), "lock",
-        "watch-locks.md" },
+        "reference/window.md#locks" },
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
         QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "warning", "reference/window.md#incidents" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
         "reference/audit-log.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),
-        "server", "reference/window.md#server-page" },
+        "server", "reference/window.md#server-and-stress" },
     PageBarEntry { ActionId::ShowStressLab, ActionId::ShowStressLab, QT_TRANSLATE_NOOP("lockscope::PageBar", "Stress"),
         "lab", "reference/stress-lab.md" },
 };

@@ -80,7 +80,7 @@ struct StressConfig {
     Milliseconds timeout { 5000 }; ///< of one command
     qint64 historyLimit = 2'000'000; ///< operations kept for the check of linearizability
     QString historyFile; ///< gets every kept operation, as JSON lines or, for `.edn`, for Jepsen; empty: none
-    QString recordingFile; ///< gets who was inside when, as a recording (docs/reference/recordings.md); empty: none
+    QString recordingFile; ///< gets who was inside when, as a recording (docs/reference/recorder.md); empty: none
     bool production = false; ///< the servers are marked as production: nothing is started
     bool readOnly = false; ///< the connection may not write: nothing is started
     bool recording = true; ///< false: no oracles; for measuring what they cost

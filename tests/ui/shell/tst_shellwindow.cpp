@@ -390,10 +390,11 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
     fixture.action(ActionId::Manual)->trigger();
     const auto* manual = fixture.visible<ManualWindow>("manualWindow");
     QVERIFY(manual);
-    QCOMPARE(manual->topic(), QStringLiteral("reference/window.md#overview"));
+    QCOMPARE(manual->topic(), QStringLiteral("reference/window.md"));
     DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     auto* text = manual->findChild<QTextBrowser*>();
     QCOMPARE(fixture.action(ActionId::Manual)->shortcut(), QKeySequence(Qt::Key_F1));
+    QCOMPARE(manualTopicOf(ActionId::FocusTable), QStringLiteral("reference/window.md#locks"));
     for (const ActionId page : shellPages) {
         tab->pages().open(page);
         fixture.action(ActionId::Manual)->trigger();

@@ -163,6 +163,8 @@ void CliListTest::columnsAndTheirOrderAreChosen()
         QByteArray("KEY\tDB\nlock:a\t0\nlock:forever\t0\n" + longKey + "\t0\n"));
     QCOMPARE(run(QStringLiteral("list --columns key --sort -ttl --quiet")).out,
         QByteArray("lock:forever\nlock:a\n" + longKey + '\n'));
+    const CliResult byWindowName = run(QStringLiteral("list --columns key,library --sort key"));
+    QVERIFY2(byWindowName.out.startsWith("KEY\tFAMILY\nlock:a\tplain\n"), byWindowName.err.constData());
     const CliResult json = run(QStringLiteral("list --json --sort -key"));
     QCOMPARE(json.json().value(QLatin1StringView("locks")).toArray().first().toObject().value(QLatin1StringView("key")),
         QJsonValue(QString::fromLatin1(longKey)));
