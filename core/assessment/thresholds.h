@@ -5,7 +5,7 @@
 
 #include <array>
 
-// Every threshold of a verdict, with its reason. docs/reference/problems.md states those that an operator can notice.
+// Every threshold of a verdict, with its reason.
 
 namespace lockscope::threshold {
 
