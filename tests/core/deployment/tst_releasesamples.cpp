@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertmemory.h"
 #include "alerts/alertstate.h"
+#include "alerts/noticejson.h"
 #include "assessment/evidencejson.h"
 #include "audit/auditlog.h"
+#include "connections/savedconnections.h"
 #include "memory/agefile.h"
 #include "memory/leadfile.h"
+#include "memory/markfile.h"
 #include "operations/inspect/savedholder.h"
 #include "operations/restore/savedttl.h"
 #include "problems/incidentfile.h"
@@ -68,6 +71,14 @@ QStringList rulesOfIncidents(const QList<RecordedIncident>& incidents, const QBy
     return rules;
 }
 
+QMap<QString, QByteArray> filesIn(const QDir& folder)
+{
+    QMap<QString, QByteArray> files;
+    for (const QStringList names = folder.entryList(QDir::Files | QDir::Hidden); const QString& name : names)
+        files.insert(name, fileContents(folder.filePath(name)));
+    return files;
+}
+
 } // namespace
 
 /// The files that each release wrote still open whole.
@@ -85,6 +96,8 @@ private Q_SLOTS:
     void readsTheFieldsThatRelease070Added();
     void readsTheFieldsThatRelease080Added();
     void readsTheFieldsThatRelease090Added();
+    void opensTheJsonStoresWithoutWriting_data();
+    void opensTheJsonStoresWithoutWriting();
 };
 
 void ReleaseSamplesTest::readsTheAuditLogOfARelease()
@@ -271,6 +284,52 @@ void ReleaseSamplesTest::readsTheFieldsThatRelease090Added()
     const TracedClient process = evidence.value({ -1, {} }).processes.value(0);
     QCOMPARE(process.process, u"4f635a54"_s);
     QCOMPARE(process.address, "127.0.1.1:39973");
+}
+
+/// These samples are derived: a later build wrote them, and they have only fields that both releases wrote.
+void ReleaseSamplesTest::opensTheJsonStoresWithoutWriting_data()
+{
+    QTest::addColumn<QString>("release");
+    QTest::newRow("1.0.0") << u"1.0.0"_s;
+    QTest::newRow("1.1.0") << u"1.1.0"_s;
+}
+
+void ReleaseSamplesTest::opensTheJsonStoresWithoutWriting()
+{
+    QFETCH(QString, release);
+    const ReleaseSamples samples(release);
+    const QMap<QString, QByteArray> before = filesIn(QDir(samples.folder.path()));
+
+    const AlertFiles files = AlertFiles::beside(samples.file("lockrec"));
+    const AlertState alerts = readAlertState(files).value();
+    QCOMPARE(alerts.notices.size(), 2);
+    const QJsonDocument stored = QJsonDocument::fromJson(fileContents(files.state));
+    QCOMPARE(alerts.memory, stored[u"memory"].toObject());
+    for (qsizetype i = 0; i < alerts.notices.size(); ++i)
+        QCOMPARE(QJsonDocument::fromJson(noticeToJson(alerts.notices[i])).object(), stored[u"notices"][i].toObject());
+    QCOMPARE(readSilences(files, alerts.savedMs).value().value(0).match, u"lock:report:*"_s);
+
+    const auto incidents = readIncidents(samples.file("incidents.json")).value();
+    QCOMPARE(rulesOfIncidents(incidents, "lock:nightly"), QStringList { u"no_handover"_s });
+    QVERIFY(rulesOfIncidents(incidents, "lock:invoice:1").contains(u"repeated_expiry"));
+    const auto events = readIncidents(samples.file("events.json")).value();
+    QVERIFY(rulesOfIncidents(events, "lock:invoice:1").contains(u"repeated_expiry"));
+
+    const StoredAges ages
+        = readAges(samples.file("ages.json"), { samples.now.steady, alerts.savedMs + 60'000 }).value();
+    QVERIFY(std::ranges::find(ages.holds, QByteArray("lock:nightly"), &LockRecord::key) != ages.holds.end());
+    HoldHistory holds;
+    QVERIFY(holds.addFromJson(fileContents(samples.file("holds.json"))));
+    QCOMPARE(holds.usual("lock:thumbnail:1").value_or(HoldHistory::Usual()).holds, 3U);
+    QVERIFY(!holds.toJson().contains("former_group"));
+
+    const SavedConnections book = SavedConnectionsFile(samples.folder.filePath(u"connections.json"_s)).load().value();
+    QVERIFY(book.faults.isEmpty() && book.doubts.isEmpty());
+    QCOMPARE(book.connections.value(0).uris(), QStringList { u"redis://db-1:6379/0"_s });
+    QVERIFY(book.connections.value(0).readOnly);
+    QCOMPARE(MarkFile(samples.folder.filePath(u"marks.json"_s)).load().value().value(0).key, "lock:deploy");
+
+    QVERIFY(filesIn(QDir(samples.folder.path())) == before);
 }
 
 QTEST_GUILESS_MAIN(ReleaseSamplesTest)
