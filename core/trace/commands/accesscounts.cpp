@@ -24,7 +24,6 @@ void CountedAccess::add(const CountedAccess& more)
     lastUs = std::max(lastUs, more.lastUs);
     for (size_t i = 0; i < outcomes.size(); ++i)
         outcomes[i] += more.outcomes[i];
-    openAttempts += more.openAttempts;
 }
 
 void mergeAccessesByHost(std::vector<CountedAccess>& rows, size_t leastRows)
@@ -48,27 +47,36 @@ void mergeAccessesByHost(std::vector<CountedAccess>& rows, size_t leastRows)
     }
 }
 
-/// Prefers the row of the connection, then that of its host, and then that of all other clients.
-bool AccessCounts::addToRow(const CountedAccess& access)
+/// Prefers the row of the connection, then that of its host, and then that of all other clients. Returns the number of
+/// rows if none fits.
+size_t AccessCounts::rowOf(const CountedAccess& access) const
 {
-    CountedAccess* best = nullptr;
-    for (CountedAccess& row : m_rows) {
+    const CountedAccess* best = nullptr;
+    for (const CountedAccess& row : m_rows) {
         const bool covers = row.isSeveralConnections
             ? row.address.isEmpty() || QByteArrayView(row.address) == hostOfAccess(access)
             : row.address == access.address;
         if (covers && row.command == access.command && (!best || row.address.size() > best->address.size()))
             best = &row;
     }
-    if (best)
-        best->add(access);
-    return best != nullptr;
+    return best ? size_t(best - m_rows.data()) : m_rows.size();
+}
+
+bool AccessCounts::addToRow(const CountedAccess& access)
+{
+    const size_t row = rowOf(access);
+    if (row < m_rows.size())
+        m_rows[row].add(access);
+    return row < m_rows.size();
+}
+
+bool AccessCounts::shareRow(const CountedAccess& one, const CountedAccess& other) const
+{
+    return one.command == other.command && (one.address == other.address || rowOf(one) == rowOf(other));
 }
 
 void AccessCounts::add(CountedAccess access, size_t mostRows)
 {
-    if (access.openAttempts > 0 && m_firstOpenUs == 0)
-        m_firstOpenUs = access.firstUs;
-
     if (addToRow(access))
         return;
     if (m_rows.size() == mostRows) {
@@ -90,16 +98,16 @@ void AccessCounts::add(CountedAccess access, size_t mostRows)
     m_rows.push_back(std::move(access));
 }
 
-void AccessCounts::refuseOpenAttempts(qint64 heldSinceUs)
+void AccessCounts::revise(const CountedAccess& access, quint32 count, CommandOutcome from, CommandOutcome to)
 {
-    if (m_firstOpenUs < heldSinceUs)
-        return abandonOpenAttempts();
+    const size_t row = rowOf(access);
+    if (row == m_rows.size())
+        return;
 
-    for (CountedAccess& row : m_rows) {
-        row.outcomes[size_t(CommandOutcome::Unknown)] -= row.openAttempts;
-        row.outcomes[size_t(CommandOutcome::Refused)] += row.openAttempts;
-    }
-    abandonOpenAttempts();
+    auto& outcomes = m_rows[row].outcomes;
+    const quint32 moved = std::min(count, outcomes[size_t(from)]);
+    outcomes[size_t(from)] -= moved;
+    outcomes[size_t(to)] += moved;
 }
 
 void AccessCounts::correctToRefusal(qint64 atUs, const CountedAccess& retry)
@@ -117,14 +125,6 @@ void AccessCounts::correctToRefusal(qint64 atUs, const CountedAccess& retry)
         const bool isCertain = retry.outcomes[size_t(CommandOutcome::Refused)] > 0;
         ++best->outcomes[size_t(isCertain ? CommandOutcome::Refused : CommandOutcome::Unknown)];
     }
-}
-
-void AccessCounts::abandonOpenAttempts()
-{
-    if (std::exchange(m_firstOpenUs, 0) == 0)
-        return;
-    for (CountedAccess& row : m_rows)
-        row.openAttempts = 0;
 }
 
 size_t AccessCounts::approximateBytes() const

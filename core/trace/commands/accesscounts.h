@@ -14,7 +14,6 @@ struct CountedAccess {
     qint64 firstUs = 0;
     qint64 lastUs = 0;
     std::array<quint32, commandOutcomeCount> outcomes {};
-    quint32 openAttempts = 0; ///< the attempts to acquire among the unknown outcomes, which a later command may decide
     bool isSeveralConnections = false;
 
     void add(const CountedAccess& more);
@@ -26,23 +25,22 @@ class AccessCounts {
 public:
     /// `access` is of one connection. There will be at most twice `mostRows` rows, and one for further names.
     void add(CountedAccess access, size_t mostRows);
-    /// A client that made none of the open attempts has held the key since `heldSinceUs`. If that hold preceded all of
-    /// them, they were refused.
-    void refuseOpenAttempts(qint64 heldSinceUs);
+    /// Moves up to `count` commands to another outcome, in the row that counts the connection and name of `access`.
+    void revise(const CountedAccess& access, quint32 count, CommandOutcome from, CommandOutcome to);
     /// The command at `atUs` seemed to have no effect, but `retry` shows that it was refused, as certainly as `retry`
     /// was.
     void correctToRefusal(qint64 atUs, const CountedAccess& retry);
-    /// The key may have changed hands, so the outcomes of the open attempts remain unknown.
-    void abandonOpenAttempts();
 
+    /// Whether one row counts the connections and names of both.
+    [[nodiscard]] bool shareRow(const CountedAccess& one, const CountedAccess& other) const;
     [[nodiscard]] const std::vector<CountedAccess>& rows() const { return m_rows; }
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
+    [[nodiscard]] size_t rowOf(const CountedAccess& access) const;
     [[nodiscard]] bool addToRow(const CountedAccess& access);
 
     std::vector<CountedAccess> m_rows;
-    qint64 m_firstOpenUs = 0; // of the open attempts; 0 if there are none
 };
 
 /// Replaces the rows that have the same host and command by one, if there are at least `leastRows` of them.

@@ -4,6 +4,7 @@
 #include "trace/commands/accesscounts.h"
 #include "trace/commands/commandlog.h"
 #include "trace/commands/holdrecorder.h"
+#include "trace/commands/openoutcomes.h"
 
 #include <QHash>
 #include <QSet>
@@ -14,6 +15,7 @@ namespace lockscope {
 struct KeyCommands {
     CommandLog log {};
     AccessCounts accesses {};
+    OpenOutcomes openOutcomes {};
     HoldRecorder holds {};
     qint64 sinceUs = 0;
     qint64 lastUs = 0;

@@ -48,6 +48,13 @@ template <typename Test> std::span<LoggedCommand> entriesAfterLast(std::span<Log
     return { std::find_if(entries.rbegin(), entries.rend(), isBoundary).base(), entries.end() };
 }
 
+/// The shape changes too, so that the entry counts no further command that has the former outcome.
+void reviseEntry(LoggedCommand& entry, CommandOutcome outcome)
+{
+    entry.outcome = outcome;
+    entry.signature.shape = entry.signature.shape * 31 + quint32(outcome) + 1;
+}
+
 int worthOfEntry(const LoggedCommand& entry)
 {
     if (entry.isNotable && (entry.isKept || entry.isAnomaly))
@@ -111,6 +118,42 @@ void CommandLog::correctToRefusal(qint64 atUs, LoggedCommand& retry)
         entry->outcome = retry.outcome;
         entry->signature.shape = retry.signature.shape;
         entry->isTurn = entry->isNotable = entry->isAnomaly = false;
+    }
+}
+
+void CommandLog::reviseOne(const LoggedCommand& command, quint32 stepShape, CommandOutcome outcome)
+{
+    const auto entry = std::ranges::find_if(m_entries, [&](const LoggedCommand& known) {
+        return known.outcome == command.outcome && (stepShape == 0 || known.stepShape == stepShape)
+            && (known.hasOtherClients || known.address == command.address) && known.atUs <= command.atUs
+            && command.atUs <= known.untilUs;
+    });
+    if (entry == m_entries.end())
+        return;
+    if (entry->count == 1)
+        return reviseEntry(*entry, outcome);
+
+    --entry->count;
+    LoggedCommand single = *entry;
+    single.atUs = single.untilUs = command.atUs;
+    single.count = 1;
+    single.omittedBefore = 0;
+    single.address = command.address;
+    single.hasOtherClients = false;
+    reviseEntry(single, outcome);
+    const auto place = std::find_if(
+        entry, m_entries.end(), [&command](const LoggedCommand& known) { return known.atUs > command.atUs; });
+    m_entries.insert(place, std::move(single));
+    if (std::ssize(m_entries) > mostKeyCommands)
+        dropOne();
+}
+
+void CommandLog::refuseAll(quint32 stepShape, qint64 sinceUs, qint64 untilUs)
+{
+    for (LoggedCommand& entry : m_entries) {
+        const bool isInPeriod = entry.atUs >= sinceUs && entry.untilUs <= untilUs;
+        if (isInPeriod && entry.stepShape == stepShape && entry.outcome == CommandOutcome::Unknown)
+            reviseEntry(entry, CommandOutcome::Refused);
     }
 }
 

@@ -14,6 +14,7 @@ struct LoggedCommand {
     QByteArray address {};
     QByteArray text {}; ///< see CommandText::text()
     CommandSignature signature {}; ///< its shape also covers the database, the outcome and the kind of anomaly
+    quint32 stepShape = 0; ///< see CourseStep
     qint32 database = 0;
     CommandOutcome outcome = CommandOutcome::Unknown;
     bool isTurn : 1 = false; ///< see CommandVerdict; also set for every notable command
@@ -37,6 +38,11 @@ public:
     /// The command at `atUs` seemed to have no effect, but `retry`, which is not logged yet, shows that it was refused.
     /// If it shares its entry with other commands, `retry` counts it instead.
     void correctToRefusal(qint64 atUs, LoggedCommand& retry);
+    /// Gives another outcome to the one command that has the time, the address and the outcome of `command`.
+    /// `stepShape` is 0 if it is unknown.
+    void reviseOne(const LoggedCommand& command, quint32 stepShape, CommandOutcome outcome);
+    /// The commands of this shape in this period were refused, unless they have an outcome.
+    void refuseAll(quint32 stepShape, qint64 sinceUs, qint64 untilUs);
 
     [[nodiscard]] const std::vector<LoggedCommand>& entries() const { return m_entries; } ///< oldest first
     [[nodiscard]] size_t approximateBytes() const;

@@ -20,6 +20,7 @@ constexpr int contendedCommandsImportance = 4;
 
 LoggedCommand loggedCommandOf(const MonitorLine& line, const CommandVerdict& verdict, CommandSignature signature)
 {
+    const quint32 stepShape = signature.shape;
     const quint64 mistake = verdict.mistake * 0x9e3779b97f4a7c15U;
     const quint32 result = quint32(verdict.outcome) * 4 + (verdict.isAnomaly ? 2 : 0) + (verdict.isNotable ? 1 : 0);
     signature.shape = ((signature.shape * 31 + quint32(line.database)) * 31 + result) ^ quint32(mistake >> 32U);
@@ -27,21 +28,13 @@ LoggedCommand loggedCommandOf(const MonitorLine& line, const CommandVerdict& ver
     LoggedCommand command;
     command.atUs = command.untilUs = line.timeUs;
     command.signature = signature;
+    command.stepShape = stepShape;
     command.database = line.database;
     command.outcome = verdict.outcome;
     command.isTurn = verdict.isTurn || verdict.isNotable;
     command.isNotable = verdict.isNotable;
     command.isAnomaly = verdict.isAnomaly;
     return command;
-}
-
-/// MONITOR shows no replies, so the attempts before the first reading or renewal of a lock are decided later.
-void settleOpenAttempts(AccessCounts& accesses, const CommandVerdict& verdict)
-{
-    if (verdict.isTurn && !verdict.isOpenAttempt)
-        accesses.abandonOpenAttempts();
-    else if (verdict.earlierHoldSinceUs != 0)
-        accesses.refuseOpenAttempts(verdict.earlierHoldSinceUs);
 }
 
 } // namespace
@@ -214,6 +207,31 @@ void CommandRecorder::addTo(CommandLog& log, const LoggedCommand& command)
     log.append(std::move(added));
 }
 
+/// The step decides the outcome in `verdict`, and the outcomes of the earlier commands that it has settled.
+CourseStep CommandRecorder::recordStep(
+    KeyCommands& commands, const Target& target, const MonitorLine& line, CommandVerdict& verdict)
+{
+    TracedKey* key = m_keys.find(target.id);
+    const std::span<const HoldEvent> events = key ? std::span(key->trace.holdEvents()) : std::span<HoldEvent>();
+    CourseStep step = commands.holds.take(events,
+        { .atUs = line.timeUs,
+            .untilUs = line.timeUs,
+            .address = m_peer->address,
+            .command = m_stepCommands.textOf(line, m_text.signature().shape),
+            .shape = m_text.signature().shape },
+        verdict.step);
+    if (verdict.step.isStep && commands.holds.isExclusive())
+        verdict.outcome = outcomeLikeStep(verdict, step.outcome, step.isCertain);
+
+    const OpenOutcomes::Records records { commands.holds, commands.accesses, commands.log };
+    commands.openOutcomes.settleAttempts(verdict, line.timeUs, records);
+    if (!events.empty() || step.isCertain || step.isMistake)
+        commands.openOutcomes.followSteps(events, records);
+    if (key)
+        key->trace.holdEvents().clear();
+    return step;
+}
+
 void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine> lines)
 {
     const qint64 nowUs = lines.front().timeUs;
@@ -230,6 +248,7 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     }
 
     m_text.read(target.key, lines, verdict);
+    const CourseStep step = recordStep(commands, target, lines.front(), verdict);
     LoggedCommand command = loggedCommandOf(lines.front(), verdict, m_text.signature());
     command.address = m_peer->address;
     const qint64 provenRefusalUs = verdict.step.provenRefusalUs;
@@ -243,24 +262,21 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
         addTo(m_slice, command);
     }
 
-    TracedKey* key = m_keys.find(target.id);
-    commands.holds.take(key ? std::span(key->trace.holdEvents()) : std::span<HoldEvent>(),
-        { .atUs = nowUs,
-            .untilUs = nowUs,
-            .address = m_peer->address,
-            .command = m_stepCommands.textOf(lines.front(), m_text.signature().shape),
-            .shape = m_text.signature().shape },
-        verdict.step);
-    if (key)
-        key->trace.holdEvents().clear();
-
-    settleOpenAttempts(commands.accesses, verdict);
     CountedAccess access { m_peer->address, interned(m_name), nowUs, nowUs };
     access.outcomes[size_t(verdict.outcome)] = 1;
-    access.openAttempts = verdict.isOpenAttempt ? 1 : 0;
+    OpenCommands open { .address = access.address,
+        .name = access.command,
+        .firstUs = nowUs,
+        .lastUs = nowUs,
+        .stepShape = command.stepShape,
+        .outcome = verdict.outcome,
+        .isOpenAttempt = verdict.isOpenAttempt };
     if (provenRefusalUs != 0)
         commands.accesses.correctToRefusal(provenRefusalUs, access);
     commands.accesses.add(std::move(access), slot.isNamed ? mostAccessRowsOfNamedKey : mostAccessRows);
+    if (verdict.isLock)
+        commands.openOutcomes.add(std::move(open), step, { commands.holds, commands.accesses, commands.log });
+
     if (verdict.grantedUs > 0) {
         commands.leaseUs = verdict.grantedUs;
         commands.leaseCommand = interned(m_text.leaseCommand().empty() ? m_name : m_text.leaseCommand());
@@ -278,8 +294,10 @@ void CommandRecorder::takeEventsWithoutCommands()
 
         Slot& slot = writableSlot({ id }, 0);
         std::vector<HoldEvent>& events = m_keys.find(id)->trace.holdEvents();
+        KeyCommands& commands = *slot.commands;
         for (const HoldEvent& event : events)
-            slot.commands->holds.take(event);
+            commands.holds.take(event);
+        commands.openOutcomes.followSteps(events, { commands.holds, commands.accesses, commands.log });
         events.clear();
         measure(slot);
     }
@@ -292,7 +310,7 @@ void CommandRecorder::measure(Slot& slot)
     const KeyCommands& commands = *slot.commands;
     m_bytes -= slot.bytes;
     slot.bytes = bytesPerCommandSlot + commands.log.approximateBytes() + commands.accesses.approximateBytes()
-        + commands.holds.approximateBytes();
+        + commands.holds.approximateBytes() + commands.openOutcomes.approximateBytes();
     m_bytes += slot.bytes;
 }
 

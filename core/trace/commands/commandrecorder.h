@@ -56,6 +56,8 @@ private:
     void noteOwn(const QByteArray& address);
     void findTargets(const MonitorLine& line);
     void record(std::span<const MonitorLine> lines);
+    [[nodiscard]] CourseStep recordStep(
+        KeyCommands& commands, const Target& target, const MonitorLine& line, CommandVerdict& verdict);
     void recordOn(const Target& target, std::span<const MonitorLine> lines);
     [[nodiscard]] Slot& writableSlot(const Target& target, qint64 nowUs);
     [[nodiscard]] QByteArray interned(std::string_view text);

@@ -48,7 +48,8 @@ qint64 startOfEarlierHold(const KeyTrace& trace)
 
 quint64 shownTokenId(std::string_view value) { return value.empty() ? 0 : traceTokenId(traceBytes(value)); }
 
-/// Unknown for the steps that are no lock operation.
+} // namespace
+
 CommandOutcome commandOutcomeOf(StepOutcome outcome)
 {
     using Pair = std::pair<StepOutcome, CommandOutcome>;
@@ -61,21 +62,11 @@ CommandOutcome commandOutcomeOf(StepOutcome outcome)
     return found == pairs.end() ? CommandOutcome::Unknown : found->second;
 }
 
-/// A command has the outcome of its step, or none: unlike a step, it cannot say that an outcome is only probable.
-CommandOutcome outcomeLikeStep(const CommandVerdict& verdict, const KeyChange& change, bool isLock)
+CommandOutcome outcomeLikeStep(const CommandVerdict& verdict, StepOutcome step, bool isCertain)
 {
-    const StepVerdict& step = verdict.step;
-    if (!step.isStep) {
-        const bool isForeign = verdict.outcome == CommandOutcome::Released && change.ending == TracedEnding::Deleted;
-        return isForeign ? CommandOutcome::Deleted : verdict.outcome;
-    }
-
-    const CommandOutcome named = commandOutcomeOf(step.outcome);
-    const bool isProven = verdict.outcome != CommandOutcome::Unknown || (isLock && named == CommandOutcome::Overwrote);
-    return named == verdict.outcome || (isProven && step.isCertain) ? named : CommandOutcome::Unknown;
+    const CommandOutcome named = commandOutcomeOf(step);
+    return named == verdict.outcome || (verdict.isLock && isCertain) ? named : CommandOutcome::Unknown;
 }
-
-} // namespace
 
 CommandJudge::CommandJudge(const TracedKey& key, const LockEffect& effect)
     : m_key(key)
@@ -170,6 +161,7 @@ CommandVerdict CommandJudge::verdict(const KeyChange& change) const
     const bool checksToken = m_effect.kind <= Check && m_effect.wasChecked;
     const bool isLock = isEvidentLock(m_key) || (checksToken && looksLikeLockToken(m_effect.token));
     CommandVerdict verdict;
+    verdict.isLock = isLock;
     verdict.outcome = outcome(change, isLock);
     verdict.mistake = change.mistakes.bits;
     verdict.expiries = trace.counts().expiries;
@@ -199,7 +191,8 @@ CommandVerdict CommandJudge::verdict(const KeyChange& change) const
     verdict.isTurn = change.has(TracedEvent::Kind::Acquired) || change.isRelease()
         || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
     verdict.step = stepVerdictOf({ m_key, m_effect, change, m_wasKnown }, verdict);
-    verdict.outcome = outcomeLikeStep(verdict, change, isLock);
+    if (verdict.outcome == CommandOutcome::Released && change.ending == TracedEnding::Deleted)
+        verdict.outcome = CommandOutcome::Deleted;
     return verdict;
 }
 

@@ -8,7 +8,8 @@ namespace lockscope {
 
 /// What the analysis has learned about one command on one key.
 struct CommandVerdict {
-    CommandOutcome outcome = CommandOutcome::Unknown;
+    CommandOutcome outcome = CommandOutcome::Unknown; ///< if the command has a step, outcomeLikeStep() decides
+    bool isLock = false; ///< the key evidently is a lock
     bool isTurn = false; ///< it may have changed who holds the key
     bool isNotable = false; ///< the commands around it should be kept
     bool isAnomaly = false; ///< see KeyCommand
@@ -21,6 +22,11 @@ struct CommandVerdict {
     std::array<quint64, 3> tokenIds {}; ///< traceTokenId() of the arguments that are tokens of a lock; else 0
     StepVerdict step {};
 };
+
+/// Unknown for the steps that are no lock operation.
+[[nodiscard]] CommandOutcome commandOutcomeOf(StepOutcome outcome);
+/// A command has the outcome of its step, or none: unlike a step, it cannot say that an outcome is only probable.
+[[nodiscard]] CommandOutcome outcomeLikeStep(const CommandVerdict& verdict, StepOutcome step, bool isCertain);
 
 /// Describes one effect for the command log. It has no influence on findings. No I/O.
 class CommandJudge {

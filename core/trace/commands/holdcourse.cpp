@@ -61,9 +61,16 @@ bool HoldCourse::merge(const CourseStep& step)
         return std::tie(one.shape, one.outcome, one.detail, one.token, one.isOfAcquirer, one.isOfSuccessor,
             one.isMistake, one.isWrongRelease, one.isFailedRenewal);
     };
+    // A refusal proves nothing about the attempts before a command that may have replaced the key.
+    const auto isBeforeDoubt = [&](const CourseStep& known) {
+        return step.outcome == StepOutcome::Refused && step.isCertain && !known.isCertain
+            && std::ranges::any_of(m_steps, [&known](const CourseStep& other) {
+                   return other.outcome == StepOutcome::Unknown && other.untilUs > known.atUs;
+               });
+    };
     const auto like = std::ranges::find_if(m_steps, [&](const CourseStep& known) {
         return known.phase == m_phase && !known.isTurn && traits(known) == traits(step)
-            && isSimilarTtl(known.ttlUs, step.ttlUs);
+            && isSimilarTtl(known.ttlUs, step.ttlUs) && !isBeforeDoubt(known);
     });
     if (like == m_steps.end())
         return false;

@@ -26,6 +26,7 @@ struct CourseStep {
     bool hasConstantToken = false;
     bool isFailedRenewal = false; ///< see StepVerdict
     bool isPlainDelete = false;
+    bool hasOverwritten = false; ///< it has acquired the lock by replacing the token of the previous hold
 
     // HoldCourse sets the rest.
     Token token = Token::None;

@@ -90,7 +90,7 @@ HoldExcerpt excerptOfCourse(HoldCourse course, const ExcerptSources& sources, bo
             .command = QString::fromUtf8(step.command),
             .token = char(hasLetter ? 'A' + tokens.indexOf(step.tokenId) : 0),
             .ttlMs = step.ttlUs / traceMillisecond,
-            .outcome = step.outcome,
+            .outcome = step.hasOverwritten ? StepOutcome::Overwrote : step.outcome,
             .isCertain = step.isCertain,
             .isMistake = step.isMistake,
             .hasOtherClients = step.hasOtherClients,

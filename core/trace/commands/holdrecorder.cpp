@@ -154,7 +154,7 @@ void HoldRecorder::takeOwn(const HoldEvent& event, CourseStep& step)
     }
 }
 
-void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict)
+CourseStep HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict)
 {
     if (verdict.isShared && m_isExclusive) {
         *this = {};
@@ -162,7 +162,7 @@ void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, cons
     }
     m_hasMemberLocks = m_hasMemberLocks || verdict.isOnMember;
     if (!m_isExclusive)
-        return;
+        return {};
 
     step.ttlUs = verdict.ttlUs;
     step.tokenId = verdict.token.id;
@@ -185,7 +185,7 @@ void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, cons
             take(event);
     }
     if (!verdict.isStep)
-        return;
+        return {};
 
     if (step.outcome == StepOutcome::Refused && std::exchange(m_attemptShape, step.shape) != step.shape)
         m_attemptCommand = step.command;
@@ -199,10 +199,54 @@ void HoldRecorder::take(std::span<const HoldEvent> events, CourseStep step, cons
     }
 
     // One write has ended a hold and begun the next, and the earlier courses already have it.
-    if (hasOverwritten)
+    if (hasOverwritten) {
+        step.hasOverwritten = step.outcome == StepOutcome::Acquired;
         m_current.add(step);
-    else
+        step.outcome = StepOutcome::Overwrote;
+    } else {
         addToAll(step);
+    }
+    return step;
+}
+
+/// Several courses can have a step for one command. The current course decides, and then a lost one.
+template <typename Test> StepFinding HoldRecorder::findSteps(Test matches) const
+{
+    using Courses = std::span<const HoldCourse>;
+    for (const Courses courses : { Courses(&m_current, 1), Courses(m_lost), Courses(m_oddest) }) {
+        for (const HoldCourse& course : courses) {
+            const bool isOpen = &course == &m_current || (courses.data() == m_lost.data() && course.awaitsHolder());
+            StepFinding finding { .sinceUs = traceNever, .isCertain = true, .isOpen = isOpen };
+            for (const CourseStep& step : course.steps()) {
+                if (!matches(step))
+                    continue;
+                finding.sinceUs = std::min(finding.sinceUs, step.atUs);
+                finding.untilUs = std::max(finding.untilUs, step.untilUs);
+                finding.outcome = std::max(finding.outcome, step.outcome);
+                finding.isCertain = finding.isCertain && step.isCertain;
+            }
+            if (finding.outcome != StepOutcome::Unknown)
+                return finding;
+        }
+    }
+    return {};
+}
+
+StepFinding HoldRecorder::findTurn(qint64 atUs, const QByteArray& address) const
+{
+    return findSteps([&](const CourseStep& step) {
+        // An assumed acquisition can have become a refusal.
+        const bool wasTurn = step.outcome >= StepOutcome::Acquired || step.outcome == StepOutcome::Refused;
+        return wasTurn && step.atUs == atUs && step.address == address;
+    });
+}
+
+StepFinding HoldRecorder::findRefusals(quint32 shape, qint64 sinceUs, qint64 untilUs) const
+{
+    return findSteps([&](const CourseStep& step) {
+        return step.outcome == StepOutcome::Refused && step.shape == shape && step.atUs <= untilUs
+            && step.untilUs >= sinceUs;
+    });
 }
 
 void HoldRecorder::countHabit()

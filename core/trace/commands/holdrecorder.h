@@ -17,14 +17,24 @@ struct HoldHabit {
     QByteArray release {};
 };
 
+/// What the steps now say about earlier commands. Times are microseconds of the server's clock.
+struct StepFinding {
+    qint64 sinceUs = 0;
+    qint64 untilUs = 0;
+    StepOutcome outcome = StepOutcome::Unknown; ///< Unknown if no step is kept for them
+    bool isCertain = false;
+    bool isOpen = false; ///< their hold still receives steps
+};
+
 /// Divides the commands on one key into the holds that the key's ledger reports. It keeps the current hold, the oddest
 /// one of each ending, and counts of the usual ones. It has no effect on findings. It reuses the memory of earlier
 /// holds. A value of bounded size.
 class HoldRecorder {
 public:
     /// `events`: those since the previous call, up to and including the command's own. `step` has the time, the client
-    /// and the command.
-    void take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict);
+    /// and the command. Returns it with its outcome, which is Unknown if the command is no step. A write that has
+    /// ended one hold and begun the next has overwritten the token.
+    CourseStep take(std::span<const HoldEvent> events, CourseStep step, const StepVerdict& verdict);
     /// For an event that no step shows.
     void take(const HoldEvent& event);
     /// Considers the holds that are still being recorded. `lock` may be null. Call it on a copy.
@@ -39,6 +49,10 @@ public:
     [[nodiscard]] const HoldCourse& oddest(ShownHold shown) const;
     [[nodiscard]] const std::vector<HoldHabit>& habits() const { return m_habits; }
     [[nodiscard]] qint64 endedHolds() const { return m_endedHolds; }
+    /// The step of the acquisition or release that this connection sent at that time.
+    [[nodiscard]] StepFinding findTurn(qint64 atUs, const QByteArray& address) const;
+    /// The refusals of this shape that overlap the period, taken together.
+    [[nodiscard]] StepFinding findRefusals(quint32 shape, qint64 sinceUs, qint64 untilUs) const;
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
@@ -49,6 +63,7 @@ private:
 
     /// Calls `visit` for each course that still receives steps.
     template <typename Visitor> void visitOpenCourses(Visitor visit);
+    template <typename Test> [[nodiscard]] StepFinding findSteps(Test matches) const;
     void takeOwn(const HoldEvent& event, CourseStep& step);
     void takeFound(const HoldEvent& event);
     void takeEarlierAcquisition(const HoldEvent& event);

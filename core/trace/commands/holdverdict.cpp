@@ -19,7 +19,7 @@ bool hasUnmetTtlRule(const std::vector<TracedHold>& holds, const LockEffect& eff
 }
 
 /// Unlike a CommandOutcome, this also names what has only probably happened.
-StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const KeyChange& change)
+StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const KeyChange& change, bool wasKnown)
 {
     using enum StepOutcome;
     using Kind = LockEffect::Kind;
@@ -46,7 +46,7 @@ StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const 
     if (kind == Kind::Expire)
         return key.trace.state() == TracedLock::State::Free || hasUnmetTtlRule(holds, effect) ? NoEffect : SetTtl;
     if (kind == Kind::Delete)
-        return Released;
+        return wasKnown ? NoEffect : Released;
     return kind == Kind::Overwrite ? Written : Unknown;
 }
 
@@ -89,7 +89,7 @@ StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& ve
     StepVerdict step { .token = change.token,
         .ttlUs = verdict.grantedUs,
         .provenRefusalUs = change.provenRefusalUs,
-        .outcome = stepOutcomeOf(key, effect, change),
+        .outcome = stepOutcomeOf(key, effect, change, wasKnown),
         .isStep = !effect.servesOtherWork
             && (effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
         .isMistake = verdict.mistake != 0,
@@ -108,7 +108,8 @@ StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& ve
         step.isCertain = !isAmbiguous && (isHoldCertain || verdict.outcome == CommandOutcome::Refused);
     } else if (step.outcome != Read && step.outcome != Written && step.outcome != Unknown) {
         // The steps of a script prove its outcome, whatever is known about the key.
-        step.isCertain = wasKnown || verdict.outcome != CommandOutcome::Unknown;
+        const bool mayMatchDigest = effect.isByDigest && step.outcome == NoEffect;
+        step.isCertain = (wasKnown && !mayMatchDigest) || verdict.outcome != CommandOutcome::Unknown;
     }
     return step;
 }

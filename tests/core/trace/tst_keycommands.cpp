@@ -138,6 +138,8 @@ private Q_SLOTS:
     void showsEachArgumentByItsRole();
     void showsAReleaseWithTheWrongToken();
     void aCommandHasTheOutcomeOfItsStep();
+    void anOverwriteOfAPlainWriteIsNoAcquisition();
+    void certainStepsAgreeWithAccessesAndCommands();
     void showsTheStepsOfAScript();
     void showsOnlyTheKeysThatAScriptUses();
     void hidesTokensAmongKeys();
@@ -222,7 +224,9 @@ void KeyCommandsTest::decidesEarlyAttemptsLater()
     const auto attempts = std::ranges::find(accesses, u"SET"_s, &KeyAccess::command);
     QVERIFY(attempts != accesses.end());
     QCOMPARE(attempts->countOf(CommandOutcome::Refused), refused);
-    QCOMPARE(attempts->countOf(CommandOutcome::Unknown), steps.count(u'w') - refused);
+    const int acquired = steps.startsWith(u"wR") ? 1 : 0;
+    QCOMPARE(attempts->countOf(CommandOutcome::Acquired), acquired);
+    QCOMPARE(attempts->countOf(CommandOutcome::Unknown), steps.count(u'w') - refused - acquired);
 }
 
 void KeyCommandsTest::showsEachArgumentByItsRole_data()
@@ -693,6 +697,73 @@ void KeyCommandsTest::aCommandHasTheOutcomeOfItsStep()
 
         const QList<HoldStep> steps = activity.holds->current.steps + activity.holds->odd.steps;
         QVERIFY(std::ranges::count(steps, stepOutcome, &HoldStep::outcome) > 0);
+    }
+}
+
+void KeyCommandsTest::anOverwriteOfAPlainWriteIsNoAcquisition()
+{
+    CommandCapture capture("lock:a");
+    capture.read("lock:a");
+    capture.setNx(capture.client(1), "lock:a", capture.token(1));
+    capture.wait(100);
+    capture.command(capture.client(2), { "SET", "lock:a", capture.token(2), "XX" });
+    capture.wait(100);
+    capture.command(capture.client(3), { "GETSET", "lock:a", capture.token(3) });
+
+    const KeyActivity activity = capture.activity("lock:a");
+    const auto access = std::ranges::find(activity.accesses, u"GETSET"_s, &KeyAccess::command);
+    QVERIFY(access != activity.accesses.end());
+    QCOMPARE(access->countOf(CommandOutcome::Overwrote), 1);
+    QCOMPARE(activity.commands.constLast().outcome, CommandOutcome::Overwrote);
+    QCOMPARE(activity.holds->current.steps.value(0).outcome, StepOutcome::Overwrote);
+}
+
+/// The steps cover one hold, so each sequence is one hold. A reading or a renewal proves it at a random moment, if
+/// ever.
+void KeyCommandsTest::certainStepsAgreeWithAccessesAndCommands()
+{
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 60; ++round) {
+        CommandCapture capture("lock:a");
+        bool isProven = random.bounded(4) == 0;
+        if (isProven)
+            capture.read("lock:a");
+        capture.setNx(capture.client(1), "lock:a", capture.token(1));
+        qint64 attempts = 0;
+        for (int left = random.bounded(12); left > 0; --left) {
+            capture.wait(random.bounded(20, 200));
+            const int kind = random.bounded(6);
+            const QByteArray waiter = capture.client(random.bounded(2, 5));
+            if (kind == 0)
+                capture.read("lock:a", capture.token(1));
+            else if (kind == 1)
+                capture.extend(capture.client(1), "lock:a", capture.token(1));
+            else if (kind == 2)
+                capture.command(waiter, { "SETNX", "lock:a", capture.token(100 + left) });
+            else
+                capture.setNx(waiter, "lock:a", capture.token(100 + left));
+            isProven = isProven || kind < 2;
+            attempts += kind < 2 ? 0 : 1;
+        }
+
+        const KeyActivity activity = capture.activity("lock:a");
+        for (const StepOutcome named : { StepOutcome::Acquired, StepOutcome::Refused }) {
+            const CommandOutcome outcome = commandOutcomeOf(named);
+            qint64 inSteps = 0;
+            qint64 inAccesses = 0;
+            qint64 inCommands = 0;
+            for (const HoldStep& step : activity.holds->current.steps)
+                inSteps += step.isCertain && step.outcome == named ? step.count : 0;
+            for (const KeyAccess& access : activity.accesses)
+                inAccesses += access.countOf(outcome);
+            for (const KeyCommand& command : activity.commands)
+                inCommands += command.outcome == outcome ? command.count : 0;
+
+            const qint64 sent = named == StepOutcome::Acquired ? 1 : attempts;
+            QCOMPARE(inSteps, isProven ? sent : 0);
+            QCOMPARE(inAccesses, inSteps);
+            QCOMPARE(inCommands, inSteps);
+        }
     }
 }
 
