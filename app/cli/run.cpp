@@ -114,6 +114,9 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
 
 Result<int> runWithWholeKeys(Command& command, Session& session)
 {
+    if (const Status guarded = applySavedMasters(session); !guarded)
+        return fail(guarded.error());
+
     const bool hasKeys = QByteArrayView(command.facts().synopsis).contains("KEY");
     const Status found = command.findsKeysOnServer() ? findWholeKeys(session, hasKeys) : Status();
     return found.and_then([&] { return command.run(session); });

@@ -8,12 +8,15 @@
 #include "connections/connectionopener.h"
 #include "connections/kubeaccess.h"
 #include "connections/locklink.h"
+#include "connections/masterlookup.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
 #include "errors/diagnosis.h"
 #include "memory/markfile.h"
 #include "operations/heldlocksquestion.h"
+
+#include <QTimer>
 
 namespace lockscope {
 
@@ -43,6 +46,12 @@ QString savedNameOf(const ConnectionChoice& choice, const SavedConnections& book
             found = name;
     }
     return found;
+}
+
+/// A saved connection that names its own environment keeps it.
+bool keepsOwnEnvironment(const ConnectionChoice& choice)
+{
+    return !choice.savedName.isEmpty() && choice.environment != Environment::Unspecified;
 }
 
 } // namespace
@@ -121,8 +130,30 @@ void Connector::adopt(std::unique_ptr<Deployment> deployment)
 {
     m_session.setDeployment(deployment.get());
     m_deployment = std::move(deployment);
-    if (m_deployment)
-        connect(m_deployment.get(), &Deployment::failed, this, &Connector::followOrFail);
+    if (!m_deployment)
+        return;
+    connect(m_deployment.get(), &Deployment::failed, this, &Connector::followOrFail);
+    connect(m_deployment.get(), &Deployment::mastersChanged, this, [this] { protectSavedMasters(); });
+}
+
+void Connector::protectSavedMasters()
+{
+    const Result<SavedConnections> saved = m_options.book.load();
+    if (!m_deployment || m_choice.environment == Environment::Production || keepsOwnEnvironment(m_choice) || !saved
+        || !mayLeadToProduction(m_choice.masters(), *saved))
+        return;
+
+    static constexpr Milliseconds patience { 5000 };
+    const QPointer<Deployment> asked = m_deployment.get();
+    onFinished(lookUpMasters(m_choice.masters(), patience, asked.data()), this,
+        [this, asked, book = *saved](const FoundMasters& masters) {
+            if (!asked || asked.data() != m_deployment.get())
+                return;
+            if (!masters && masters.error().kind != ErrorKind::Authentication)
+                QTimer::singleShot(patience, asked.data(), [this] { protectSavedMasters(); });
+            else if (masters && savedProductionFor(*masters, book))
+                protect();
+        });
 }
 
 /// An address that plainly leads further is followed, in the next turn: the deployment is still telling.
@@ -231,10 +262,9 @@ void Connector::watchOnly(const QList<QByteArray>& matches)
     });
 }
 
-/// A saved connection that names its own environment keeps it.
 bool Connector::isSavedAsProduction(const ConnectionChoice& choice) const
 {
-    if (!choice.savedName.isEmpty() && choice.environment != Environment::Unspecified)
+    if (keepsOwnEnvironment(choice))
         return false;
     const Result<SavedConnections> saved = m_options.book.load();
     return saved && savedProductionFor(choice.masters(), *saved);
@@ -249,6 +279,8 @@ void Connector::followSavedConnections()
         Q_EMIT renamed();
     if (m_choice.environment != Environment::Production && savedProductionFor(m_choice.masters(), *saved))
         protect();
+    else
+        protectSavedMasters();
 }
 
 void Connector::protectLike(const ConnectionChoice& production)

@@ -61,6 +61,7 @@ Q_SIGNALS:
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
     [[nodiscard]] bool isSavedAsProduction(const ConnectionChoice& choice) const;
+    void protectSavedMasters(); ///< those behind a Sentinel or a cluster node
     void connectAfterKubectl();
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);

@@ -23,6 +23,14 @@ namespace lockscope::cli {
 
 namespace {
 
+Error savedProductionRefusal(const Invocation& invocation)
+{
+    return makeError(ErrorKind::NotSupported,
+        Cli::tr("this server is saved as the production connection '%1', so stress tests are not allowed. Use --uri "
+                "sandbox: instead, or --environment staging if the server is not in production")
+            .arg(invocation.savedProduction));
+}
+
 /// `5`, `5ms..20ms`
 Option::Reader durationRange(DurationRange& place, const DurationRule& rule)
 {
@@ -413,11 +421,7 @@ Status StressCommand::check()
     }
     m_config.production = deployment.environment == Environment::Production && !m_config.isSandbox();
     if (m_config.production && !invocation().savedProduction.isEmpty())
-        return fail(ErrorKind::NotSupported,
-            Cli::tr(
-                "this server is saved as the production connection '%1', so stress tests are not allowed. Use --uri "
-                "sandbox: instead, or --environment staging if the server is not in production")
-                .arg(invocation().savedProduction));
+        return fail(savedProductionRefusal(invocation()));
 
     if (!m_expected.isEmpty())
         m_outputs.expectation.verdict = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;
@@ -429,6 +433,10 @@ Status StressCommand::check()
 
 Result<int> StressCommand::run(Session& session)
 {
+    // The masters behind a Sentinel or a cluster were still unknown in check().
+    if (!invocation().savedProduction.isEmpty() && !m_config.isSandbox())
+        return fail(savedProductionRefusal(invocation()));
+
     if (m_given.contains("program"))
         return runProgramJob(session, m_program, m_outputs);
     if (m_checksAdapter)

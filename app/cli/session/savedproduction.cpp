@@ -4,6 +4,7 @@
 #include "cli/output/clitext.h"
 #include "cli/session/session.h"
 #include "connections/locklink.h"
+#include "connections/masterlookup.h"
 #include "connections/savedconnections.h"
 
 namespace lockscope::cli {
@@ -18,11 +19,18 @@ bool namesItsEnvironment(const Invocation& invocation, const SavedConnections& b
     return named && named->environment != Environment::Unspecified;
 }
 
+void treatAsSaved(Invocation& invocation, const SavedConnection& production)
+{
+    invocation.savedProduction = cleanLine(production.name);
+    if (invocation.savedProductionUse == SavedProductionUse::Apply)
+        invocation.deployment.environment = Environment::Production;
+}
+
 } // namespace
 
 void applySavedProduction(Invocation& invocation)
 {
-    DeploymentOptions& deployment = invocation.deployment;
+    const DeploymentOptions& deployment = invocation.deployment;
     const bool onlyWarns = invocation.savedProductionUse == SavedProductionUse::Warn;
     if (invocation.typed.environment || deployment.environment == Environment::Production
         || (onlyWarns && !invocation.mayWrite))
@@ -34,13 +42,32 @@ void applySavedProduction(Invocation& invocation)
         return;
 
     if (!onlyWarns)
-        invocation.savedProduction = cleanLine(saved->name);
+        treatAsSaved(invocation, *saved);
     else if (!invocation.typed.connection && deployment.environment == Environment::Unspecified)
         invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but %2 needs --arm only "
                                       "with --connection or --environment production")
                                   .arg(cleanLine(saved->name), invocation.command);
-    if (invocation.savedProductionUse == SavedProductionUse::Apply)
-        deployment.environment = Environment::Production;
+}
+
+Status applySavedMasters(Session& session)
+{
+    Invocation& invocation = session.invocation();
+    const DeploymentOptions& deployment = invocation.deployment;
+    const bool isDecided = invocation.typed.environment || deployment.environment == Environment::Production
+        || !invocation.savedProduction.isEmpty();
+    if (isDecided || invocation.savedProductionUse == SavedProductionUse::Warn)
+        return {};
+
+    const Result<SavedConnections> book = SavedConnectionsFile().load();
+    if (!book || !mayLeadToProduction(deployment.specs, *book) || namesItsEnvironment(invocation, *book))
+        return {};
+
+    const FoundMasters masters = session.await(lookUpMasters(deployment.specs, deployment.timeout, &session));
+    if (!masters)
+        return fail(masters.error());
+    if (const SavedConnection* saved = savedProductionFor(*masters, *book))
+        treatAsSaved(invocation, *saved);
+    return {};
 }
 
 bool guardsForeignHolds(const Invocation& invocation)

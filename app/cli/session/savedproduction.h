@@ -13,6 +13,9 @@ class Session;
 /// Looks for the addressed server among the saved connections, and follows Invocation::savedProductionUse. Call it
 /// again whenever the address changes. --environment overrides it, and so does the named connection's own environment.
 void applySavedProduction(Invocation& invocation);
+/// The same for the masters behind a Sentinel or Cluster address. Call it before the command runs. Errors: why those
+/// masters are unknown, if a saved production connection could be among them.
+[[nodiscard]] Status applySavedMasters(Session& session);
 
 /// Whether a release or an extension must first be sent with `refusesForeignHold`.
 [[nodiscard]] bool guardsForeignHolds(const Invocation& invocation);

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void aReleaseDuringAFailoverIsReported();
     void anAcquireWaitsThroughAFailover();
     void scansOnTheReplica();
+    void aMasterSavedAsProductionStaysSo();
 
 private:
     CliResult run(const QString& arguments);
@@ -306,6 +307,22 @@ void CliSentinelTest::aCommandHoldsItsLockThroughAFailover()
     QVERIFY2(result.status == 7, result.err.constData());
     // Released on the master of now.
     QCOMPARE(ask(1, { "EXISTS", "lock:held" }), QByteArray("0"));
+}
+
+void CliSentinelTest::aMasterSavedAsProductionStaysSo()
+{
+    m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
+    const QString master = m_sentinels->servers().server(0).tcpSpec().endpoint().text();
+    QCOMPARE(run(QStringLiteral("connections add orders --environment production --uri redis://") + master).status, 0);
+    ask(0, { "SET", "lock:a", "web-1:11" });
+
+    const QString force = QStringLiteral("force-release lock:a --any-token --reason r --yes --watch-after 0");
+    for (const QString& command : { force, QStringLiteral("release lock:a --token web-1:11") }) {
+        const CliResult refused = run(command);
+        QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
+    }
+    QVERIFY(run(QStringLiteral("stress --duration 100ms --no-checks")).err.contains("'orders'"));
+    QCOMPARE(run(force + QStringLiteral(" --arm")).status, 0);
 }
 
 QTEST_GUILESS_MAIN(CliSentinelTest)
