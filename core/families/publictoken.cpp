@@ -9,10 +9,12 @@
 #include "families/model/ownerhints.h"
 #include "families/secretvalue.h"
 #include "locks/names/credentialname.h"
+#include "locks/names/namewords.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -26,13 +28,25 @@ bool isHintWithCode(const OwnerHint& hint)
     return !mayHaveDigits && hint.value.contains(code);
 }
 
+/// Whether a long number in the value of this key may be a code, although the name need not be a credential's. A
+/// library's format proves a process ID, and `token_refresh:7` names work instead of a token.
+bool mayGuardCode(FamilyId family, const QByteArray& key)
+{
+    if (family != FamilyId::None && FamilyRegistry::instance().name(family) != QLatin1StringView("plain"))
+        return false;
+
+    const NameSense name = nameSenseOf(key);
+    const bool namesWork = name.endsInActivity || name.endsInOperation || name.endsInExclusion;
+    return (name.ofSecret || name.ofSignIn) && !namesWork;
+}
+
 } // namespace
 
 PublicToken::PublicToken(FamilyId family, const QByteArray& key, const QByteArray& value)
     : m_isSecret(isGuessableSecret(family, key, value))
 {
     m_isShortNumber = !m_isSecret && lockscope::isShortNumber(value);
-    if (hasCodeDigits(value) && namesCredential(key))
+    if (hasCodeDigits(value) && (namesCredential(key) || mayGuardCode(family, key)))
         hideCode(family, value);
     m_isSecret = m_isSecret || m_isShortNumber;
     if (m_isSecret)
@@ -95,8 +109,13 @@ QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
 {
     if (!m_isPublic)
         return m_host;
-    if (hints.isEmpty() || !namesCredential(m_key))
+    if (hints.isEmpty())
         return hints;
+    if (!namesCredential(m_key)) {
+        if (std::ranges::any_of(std::as_const(hints), isHintWithCode) && mayGuardCode(m_family, m_key))
+            hints.removeIf(isHintWithCode);
+        return hints;
+    }
 
     // A random part protects the fingerprint, but not a code beside it, or the text inside a serialized value.
     const auto valueOf = [&hints](const char* name) { return hintValue(hints, name).toUtf8(); };

@@ -89,6 +89,18 @@ void addRandomRuns(const QByteArray& joined, qsizetype offset, QList<RandomText>
     run.finish(joined, offset, found);
 }
 
+/// A comma separates the items of a list, except in PHP's session IDs, whose alphabet then also has both cases.
+void addRandomItems(const QByteArray& text, qsizetype offset, QList<RandomText>& found)
+{
+    if (text != text.toLower() && text != text.toUpper())
+        return addRandomRuns(text, offset, found);
+
+    for (const QByteArrayList items = text.split(','); const QByteArray& item : items) {
+        addRandomRuns(item, offset, found);
+        offset += item.size() + 1;
+    }
+}
+
 } // namespace
 
 QList<RandomText> randomTextsIn(const QString& text)
@@ -96,7 +108,7 @@ QList<RandomText> randomTextsIn(const QString& text)
     // Raw bytes have more escapes than the header of a serializer. An ellipsis joins the ends of a truncated token.
     static const QRegularExpression candidate(
         QStringLiteral(R"((\\x[0-9a-f]{2}(?:[^\\\n]{0,8}+\\(?:x[0-9a-f]{2}|u\{[0-9a-f]+\}|)){6,}+[^\s\\:'"]{0,8}))"
-                       R"(|[-A-Za-z0-9_+/=%\x{2026}]{16,})"));
+                       R"(|[-A-Za-z0-9_+/=%,\x{2026}]{16,})"));
 
     QList<RandomText> found;
     for (auto matches = candidate.globalMatch(text); matches.hasNext();) {
@@ -104,7 +116,7 @@ QList<RandomText> randomTextsIn(const QString& text)
         if (match.capturedLength(1) > 0)
             found.append({ match.capturedStart(), match.capturedLength() });
         else
-            addRandomRuns(match.capturedView().toLatin1(), match.capturedStart(), found);
+            addRandomItems(match.capturedView().toLatin1(), match.capturedStart(), found);
     }
     return found;
 }

@@ -38,6 +38,7 @@ private Q_SLOTS:
     void aRandomPartProtectsNoOtherPart();
     void fourToEightDigitsAreSecretUnderAnyName();
     void aLongNumberUnderACredentialsNameIsNoProcess();
+    void anyWordForASecretHidesALongNumber();
 };
 
 void PublicTokenTest::aValueUnderACredentialsName_data()
@@ -185,6 +186,21 @@ void PublicTokenTest::aLongNumberUnderACredentialsNameIsNoProcess()
     QCOMPARE(ownerText(plainTokenOf("lock:otp:bob", random).ownerHints()), u"web-3");
     QCOMPARE(ownerText(plainTokenOf("lock:export", random).ownerHints()), u"web-3 · pid 730415");
     QVERIFY(plainTokenOf("lock:otp:bob", "3f2a9c123456:4211"));
+}
+
+void PublicTokenTest::anyWordForASecretHidesALongNumber()
+{
+    for (const char* key : { "lock:token:bob", "lock:reset_token:bob", "lock:authToken:bob", "lock:verify:bob" }) {
+        const PublicToken token = plainTokenOf(key, "web-1:730104");
+        QVERIFY2(token.fingerprint().isEmpty(), key);
+        QCOMPARE(ownerText(token.ownerHints()), u"web-1");
+        QCOMPARE(
+            ownerText(plainTokenOf(key, "web-1:730104:0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90").ownerHints()), u"web-1");
+        QVERIFY2(plainTokenOf(key, "web-1:4211"), key);
+    }
+    QVERIFY(plainTokenOf("lock:token_refresh:7", "web-1:730104"));
+    QVERIFY(
+        PublicToken(FamilyRegistry::instance().byName("phpredis-session"), "PHPREDIS_SESSION:a_LOCK", "web-1|730104"));
 }
 
 } // namespace lockscope

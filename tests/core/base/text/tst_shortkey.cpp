@@ -30,6 +30,7 @@ void ShortKeyTest::randomTextIsShortened()
 {
     const QList<std::pair<QByteArray, QString>> forms {
         { "PHPREDIS_SESSION:k7q2m9x4c1v8b5n3z6l0p2r4t7_LOCK", u"PHPREDIS_SESSION:k7q2m9…_LOCK"_s },
+        { "PHPREDIS_SESSION:FZ1wUVl4nuYV,d8fNYvvDbzDZS_LOCK", u"PHPREDIS_SESSION:FZ1wUV…_LOCK"_s },
         { "sess_9f86d081884c7d659a2feaa0c55ad015", u"sess_9f86d0…"_s },
         { firstJobKey(), u"lock:job:01936c…"_s },
         { "{user:V1StGXR8_Z5jdHi6B-myT}:lock", u"{user:V1StG…}:lock"_s },
@@ -55,8 +56,8 @@ void ShortKeyTest::ordinaryKeysStayWhole()
         { "lock:orders:42", "lock:InventoryReconciliationJob", "lock:yanzhengma:13800138000",
             "laravel_database_laravel_cache_framework/schedule", "redisson_lock_queue:{billing-eu-west-1}",
             "lock:report:2026-12-23T14-38-05Z", "k8s-prod-us-east-1-db-migration-v2", "lock:nightlyreportbackupjob",
-            "lock:batch_20261223_000417", "lock:1767225600000", "lock:kkkkkkkkkkkkkkkkkkkk", "锁:订单:42",
-            "\xac\xed\x01\x05t\x01\x0block:orders" }) {
+            "lock:batch_20261223_000417", "lock:1767225600000", "lock:seats:a1f,b2g,c3h,d4j,e5k,f6m,g7n",
+            "lock:kkkkkkkkkkkkkkkkkkkk", "锁:订单:42", "\xac\xed\x01\x05t\x01\x0block:orders" }) {
         QCOMPARE(shortKeyText(key), displayText(key));
         QVERIFY(!isShortKey(key));
     }
