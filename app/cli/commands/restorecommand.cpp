@@ -2,12 +2,14 @@
 #include "cli/commands/commands.h"
 #include "cli/output/releaseplan.h"
 #include "cli/output/restoreitemtext.h"
+#include "cli/session/remoterecorder.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
 #include "deployment/restorebatch.h"
 #include "memory/auditbook.h"
+#include "memory/recall.h"
 #include "operations/model/restorable.h"
 #include "reports/audittext.h"
 
@@ -105,6 +107,22 @@ QByteArray restoreBatchText(const RestoreBatch& batch, bool isJson)
     return text;
 }
 
+/// A shared recorder may have seen later holders that this computer has not.
+void useRecorderSince(Session& session, const QList<AuditEntry>& entries)
+{
+    RemoteRecorder& recorder = session.recorder();
+    if (!recorder.client() || entries.isEmpty())
+        return;
+
+    RecorderCopy copy;
+    copy.clockOffset = recorder.client()->clockOffset();
+    MirrorPeriod period;
+    period.sinceMs = std::ranges::min(entries, {}, &AuditEntry::atMs).atMs + copy.clockOffset.count();
+    copy.recording = recorder.recording(period);
+    if (!copy.recording.isEmpty())
+        session.deployment().useRecorder(copy);
+}
+
 class RestoreCommand final : public Command {
 public:
     RestoreCommand()
@@ -157,6 +175,10 @@ Result<int> RestoreCommand::run(Session& session)
     const Result<QList<AuditEntry>> entries = entriesToRestore(invocation(), m_auditId, m_wholeBatch);
     if (!entries)
         return fail(entries.error());
+    useRecorderSince(session, *entries);
+    if (session.interrupted())
+        return fail(ErrorKind::Cancelled);
+
     // If no lock of a batch is left, the named entry says why.
     if (const QList<RestorableLock> locks = restorableLocks(*entries); m_wholeBatch && !locks.isEmpty())
         return restoreAll(session, locks);

@@ -91,6 +91,7 @@ private Q_SLOTS:
     void aLaterDiagnosisKnowsAnEarlierLead();
     void aNameFindsAnEarlierSighting();
     void showDoesNotPointBackToADiagnosis();
+    void aRestoreKnowsTheHoldersOfASharedRecorder();
 };
 
 void CliMemoryTest::noLaterCommandGivesAYoungerAge()
@@ -302,6 +303,24 @@ void CliMemoryTest::showDoesNotPointBackToADiagnosis()
     QVERIFY(one.run(u"trace --yes --force --duration 1s --json"_s).json().contains(u"locks"));
     const QByteArray shown = one.run(u"show lock:export"_s).out;
     QVERIFY2(shown.contains("Fingerprint") && !shown.contains("diagnose"), shown.constData());
+}
+
+void CliMemoryTest::aRestoreKnowsTheHoldersOfASharedRecorder()
+{
+    Operator one;
+    one.cli.ask({ "CONFIG", "SET", "notify-keyspace-events", "KA" });
+    one.cli.ask({ "SET", "lock:a", "web-3:4242", "EX", "600" });
+    const QString socket = one.cli.path(u"recorder.sock"_s);
+    QVERIFY(one.record(u"--share " + socket));
+    one.cli.setEnvironment(u"XDG_DATA_HOME"_s, one.cli.path(u"laptop"_s));
+    one.cli.setEnvironment(u"LOCKSCOPE_AUDIT_FILE"_s, one.cli.path(u"laptop.sqlite"_s));
+    QCOMPARE(one.run(u"force-release lock:a --any-token --yes --reason x --watch-after 0"_s).status, 0);
+
+    one.cli.ask({ "SET", "lock:a", "web-5:77", "EX", "600" });
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history lock:a --recorder " + socket).out.contains("web-5"), 30'000);
+    one.cli.ask({ "DEL", "lock:a" });
+    const CliResult refused = one.run(u"restore 1 --yes --recorder " + socket);
+    QVERIFY2(refused.status == 3 && refused.out.contains("web-5"), refused.out.constData());
 }
 
 QTEST_GUILESS_MAIN(CliMemoryTest)
