@@ -288,7 +288,10 @@ void Watch::look(const WatchStatus& status)
     // Until a pass begins, and after a lost connection until the gap is closed, another way may still be tried.
     const bool isSettled = status.completeness.pass > 0 && status.link == LinkState::Ready && !status.gapOpen
         && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling);
-    if (!isSettled || status.unsafeBufferBytes || m_saidListening == status.listening)
+    const bool wantsEvents = status.listenChoice != ListenChoice::Tracking && status.listenChoice != ListenChoice::Poll;
+    const bool isSubscribing
+        = wantsEvents && status.notifications == NotificationSetting::Sufficient && !status.notificationsRefusal;
+    if (!isSettled || isSubscribing || status.unsafeBufferBytes || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;
     if (!m_onScreen)

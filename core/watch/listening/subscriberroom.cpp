@@ -49,6 +49,7 @@ void SubscriberRoom::begin(const ServerFacts& facts)
 {
     m_facts = facts;
     m_isConfigReadable = facts.configReadable;
+    m_isInfoRefused = facts.infoRefusal.has_value();
     m_isUndecided = !m_hasDecided && readsBufferLimit();
     std::ignore = decide();
     recheck();
@@ -66,9 +67,16 @@ void SubscriberRoom::take(const ServerFacts& facts)
 
 void SubscriberRoom::recheck()
 {
-    if (readsBufferLimit())
-        m_connection.send({ "CONFIG", "GET", "client-output-buffer-limit" },
-            [this](const Result<ReplyView>& reply) { receiveLimit(reply); });
+    if (!readsBufferLimit())
+        return;
+
+    if (readsMemoryLimit())
+        m_connection.send({ "CONFIG", "GET", "maxmemory" }, [this](const Result<ReplyView>& reply) {
+            if (reply && reply->size() == 2)
+                m_configuredLimitBytes = reply->at(1).toByteArray().toLongLong();
+        });
+    m_connection.send({ "CONFIG", "GET", "client-output-buffer-limit" },
+        [this](const Result<ReplyView>& reply) { receiveLimit(reply); });
 }
 
 void SubscriberRoom::receiveLimit(const Result<ReplyView>& reply)
@@ -92,7 +100,12 @@ bool SubscriberRoom::decide()
     m_hasDecided = true;
     m_isUndecided = false;
     const qint64 bytes = m_bufferBytes.value_or(usualSubscriberBufferBytes);
-    const bool isShort = lacksRoomForSubscriber(m_facts, bytes, m_shortage.has_value());
+    ServerFacts facts = m_facts;
+    if (readsMemoryLimit()) { // at most the whole limit is free
+        facts.memoryLimitBytes = m_configuredLimitBytes;
+        facts.memoryUsedBytes = 0;
+    }
+    const bool isShort = lacksRoomForSubscriber(facts, bytes, m_shortage.has_value());
     const std::optional<qint64> shortage = isShort ? std::optional(bytes) : std::nullopt;
     return std::exchange(m_shortage, shortage) != shortage;
 }

@@ -35,7 +35,11 @@ public:
     [[nodiscard]] const std::optional<qint64>& shortage() const { return m_shortage; }
 
 private:
-    [[nodiscard]] bool readsBufferLimit() const { return m_isConfigReadable && m_facts.memoryLimitBytes > 0; }
+    [[nodiscard]] bool readsBufferLimit() const
+    {
+        return m_isConfigReadable && (m_facts.memoryLimitBytes > 0 || readsMemoryLimit());
+    }
+    [[nodiscard]] bool readsMemoryLimit() const { return m_isInfoRefused && m_facts.memoryLimitBytes < 0; }
     [[nodiscard]] bool decide();
     void receiveLimit(const Result<ReplyView>& reply);
 
@@ -44,6 +48,8 @@ private:
     ServerFacts m_facts;
     std::optional<qint64> m_bufferBytes; ///< empty until it was read
     std::optional<qint64> m_shortage;
+    qint64 m_configuredLimitBytes = 0; ///< maxmemory by CONFIG GET; 0: none or unknown
+    bool m_isInfoRefused = false;
     bool m_isConfigReadable = false;
     bool m_isUndecided = false;
     bool m_hasDecided = false;

@@ -479,6 +479,8 @@ void TestHearing::subscribesOnlyWithEnoughMemory_data()
     row("small limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0", false);
     row("no limit", "CONFIG,SET,maxmemory,1gb" + limit + "0 0 0", true);
     row("unknown limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0;ACL,SETUSER,default,-config", true);
+    row("little memory, no INFO", "CONFIG,SET,maxmemory,20mb;ACL,SETUSER,default,-info", true);
+    row("enough memory, no INFO", "CONFIG,SET,maxmemory,64mb;ACL,SETUSER,default,-info", false);
     row("small cache", "CONFIG,SET,maxmemory,20mb" + evicts, true);
     row("large cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x" + evicts, false);
     row("large, but no cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x", true);
