@@ -154,6 +154,8 @@ void AlertFileParser::beginSection(const QString& line)
     static const QRegularExpression anyRule(
         QStringLiteral(R"(^\[\s*rule\s+([^\]\s][^\]]{0,79}))"), QRegularExpression::CaseInsensitiveOption);
     m_ruleSection = anyRule.match(line).captured(1).trimmed();
+    if (m_ruleSection.isEmpty() && line.mid(1).trimmed().startsWith(u"rule", Qt::CaseInsensitive))
+        m_ruleSection = line.left(80); // a rule without a name is known by its header
 
     static const QRegularExpression form(
         QStringLiteral(R"(^\[\s*(rule|hook)\s+([A-Za-z0-9][A-Za-z0-9._-]{0,39})\s*\]\s*([#;].*)?$)"),

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/options/unitoptions.h"
 
-#include <algorithm>
-
 namespace lockscope::cli {
 
 Result<Milliseconds> readMilliseconds(
@@ -11,9 +9,10 @@ Result<Milliseconds> readMilliseconds(
     constexpr Milliseconds secondsOfAnHour { 3600 };
 
     Result<Milliseconds> read = readDuration(typed, { 1ms, least });
-    const bool hasUnit = std::ranges::any_of(typed, [](QChar c) { return c.isLetter(); });
+    const QString text = typed.trimmed();
+    const bool hasUnit = !text.isEmpty() && text.back().isLetter(); // the `e` of `6e2` is no unit
     if (read && qstrcmp(name, "ttl") == 0)
-        invocation.ambiguousTtl = hasUnit || *read % 1s == 0ms ? QString() : typed.trimmed();
+        invocation.ambiguousTtl = hasUnit || *read % 1s == 0ms ? QString() : text;
     if (!read || hasUnit || *read == 0ms)
         return read;
 

@@ -245,6 +245,10 @@ void TestAlertFile::anErrorRejectsOnlyItsRule()
     QVERIFY(ruleNamed(contents, "good") && !ruleNamed(contents, "a"));
     QVERIFY(ruleNamed(contents, "waiters")->isOn);
     QVERIFY(!parseAlertFile("[rule good]\nfilter = x\n[hook a]\n").isUsable);
+
+    const AlertFileContents nameless = parseAlertFile("[rule good]\nfilter = x\n[rule]\nfilter = y\n");
+    QVERIFY(nameless.isUsable && ruleNamed(nameless, "good"));
+    QCOMPARE(nameless.rejectedRules.join(u','), u"[rule]");
 }
 
 void TestAlertFile::tooManyRulesAreOneError()
