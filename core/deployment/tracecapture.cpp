@@ -89,6 +89,9 @@ Result<TraceReport> analyseCapture(
     if (!*isAtEnd) {
         report.setStop(
             TraceStop::Cancelled, TraceCaptureText::tr("The analysis was canceled before the end of the capture."));
+    } else if (filter.endsWithError()) {
+        report.setStop(TraceStop::ConnectionLost,
+            TraceCaptureText::tr("The capture ends with an error message, so MONITOR stopped early."));
     } else if (!isWhole) {
         report.setStop(TraceStop::TruncatedInput,
             TraceCaptureText::tr("The capture is truncated: its last line is incomplete and was ignored."));

@@ -59,6 +59,12 @@ bool containsCaptureWord(std::string_view text, std::initializer_list<std::strin
     return std::ranges::any_of(words, [text](std::string_view word) { return text.find(word) != noPosition; });
 }
 
+/// A log tool may have added a prefix. A line with a quotation mark can be part of a command.
+bool isCaptureError(std::string_view text)
+{
+    return containsCaptureWord(text, { "Error: " }) && text.find('"') == noPosition;
+}
+
 /// Whether the text is the beginning of a header.
 bool isCutCaptureHeader(std::string_view text)
 {
@@ -188,7 +194,7 @@ bool CaptureFilter::beginCommand(std::string_view line)
         m_node.noteGap();
     m_node.noteSkippedLines(!isFirst ? m_otherLines : (m_hasFragment ? 1 : 0));
     m_otherLines = 0;
-    m_hasGap = m_hasFragment = m_isInOuterEscape = false;
+    m_hasGap = m_hasError = m_hasFragment = m_isInOuterEscape = false;
     m_prefix.assign(prefix.substr(0, prefix.size() - (isQuoted && prefix.ends_with('"') ? 1 : 0)));
     m_isQuoted = isQuoted;
     m_position = Position::Between;
@@ -257,6 +263,7 @@ void CaptureFilter::addOtherLine(std::string_view text)
         return;
     }
     ++m_otherLines;
+    m_hasError = m_hasError || isCaptureError(text);
     m_hasFragment = m_hasFragment || containsCaptureWord(text, { "\" \"", "] \"" }) || isCutCaptureHeader(text);
     m_hasGap = m_hasGap || text == "--" || text.ends_with('"')
         || containsCaptureWord(text, { "...", "\xe2\x80\xa6", "snip", "truncated", "omitted", "Error: ", "^C" });
@@ -267,6 +274,7 @@ bool CaptureFilter::finish()
     if (!m_piece.empty() || m_isInLine)
         takePiece(true);
     const std::string_view last = withoutPrefix(m_carry);
+    m_hasError = m_hasError || isCaptureError(last);
     const bool isCut = m_position == Position::Argument || m_position == Position::Escape;
     if (!isCut)
         endCommand();

@@ -19,6 +19,9 @@ public:
     void feed(QByteArrayView bytes);
     /// Ends the input of the filter and of the node. Returns false if it stops inside a command.
     bool finish();
+    /// After finish(): whether an error message of redis-cli, such as for a closed connection, follows the last
+    /// command.
+    [[nodiscard]] bool endsWithError() const { return m_hasError; }
 
 private:
     enum class Control : quint8 { None, Escape, Sequence, String };
@@ -51,6 +54,7 @@ private:
     qint64 m_otherLines = 0;
     bool m_hasFragment = false; // one of them is part of a command
     bool m_hasGap = false; // one of them indicates that commands are missing
+    bool m_hasError = false; // one of them is an error message
 };
 
 /// Why input in which no command was found cannot be read, from its first bytes. Translated. Never quotes the input,

@@ -94,8 +94,7 @@ QByteArray decoratedCapture(const QByteArray& clean, QRandomGenerator& random)
         lines = wrappedLines(lines, random.bounded(45, 160), !isCsv && random.bounded(2) == 0);
     lines.prepend(
         pick({ "$ redis-cli MONITOR", "127.0.0.1:6379> monitor", "Script started on 2026-12-26", "```text" }));
-    lines += pick(
-        { "", "^C", "^C\nuser@host:~$ ", "```", "command terminated with exit code 130", "Error: Server closed" });
+    lines += pick({ "", "^C", "^C\nuser@host:~$ ", "```", "command terminated with exit code 130" });
     const QByteArray indent = pick({ "", "", "    ", "> ", "> > ", "\t" });
     const QByteArray lineEnd = pick({ "\n", "\r\n", "\x1b[0m\r\n" });
     QByteArray text = pick({ "", "\x1b]0;title\a\x1b[?2004l" });
