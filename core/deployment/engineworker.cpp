@@ -176,8 +176,12 @@ void EngineWorker::startOperations()
     connect(m_operations.get(), &OperationService::takenLockReleased, this, &EngineWorker::forgetTaken);
     m_operations->setTakenTest([this](const QByteArray& key, const QByteArray& token, const LockLocation& place) {
         const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-        return isTakenHold(m_options.watch.marks.entryOf(databaseAt(place), key), key, token, nowMs);
+        const KeyMarks::Entry entry = m_options.watch.marks.entryOf(databaseAt(place), key);
+        return isTakenHold(entry, key, token, nowMs) ? std::optional<qint64>(entry.takenUntilMs) : std::nullopt;
     });
+    // Without a watch, the libraries select no locks, and only say whose locks these are.
+    if (!m_options.watchLocks && m_options.watch.families.size() == 1)
+        m_operations->chooseLibrary(m_options.watch.families.front());
     connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
         m_undone.noteRestore(key);
         if (m_watch)
@@ -199,8 +203,10 @@ void EngineWorker::rememberTaken(const AcquireGrant& grant, const LockLocation& 
     if (!needsTakenEntry(grant))
         return;
     const qint32 database = databaseAt(place);
+    // The check for a failover can take seconds after the TTL has begun.
+    const auto elapsed = std::chrono::floor<Milliseconds>(steadyNow() - (grant.deadline().latest - grant.ttl));
     const KeyMarks::Entry entry = withTakenHold(m_options.watch.marks.entryOf(database, grant.key), grant,
-        SystemClock::instance().wallNow().toMSecsSinceEpoch());
+        SystemClock::instance().wallNow().toMSecsSinceEpoch() - elapsed.count());
     mark(database, grant.key, entry);
     if (m_options.specs.first().topology == Topology::Sandbox)
         return;

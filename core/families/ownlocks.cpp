@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/ownlocks.h"
 
+#include "base/lookup.h"
 #include "families/model/lockscripts.h"
 #include "families/model/ownlockrule.h"
+#include "families/model/releasetransaction.h"
 #include "families/model/sidekeys.h"
 #include "families/model/wakeups.h"
 #include "locks/fencing.h"
@@ -149,6 +151,20 @@ OwnLockCall ownReleaseCall(const FamilyRegistry& registry, const QByteArray& key
     if (format.persistsRest)
         source += "redis.pcall('PERSIST', key)\n";
     return { LuaScript(withSideKeyAccess(source + "return 1", SideKeyUse::Optional)), { key }, arguments };
+}
+
+QList<QByteArrayList> chosenWakeUps(const LockFamily& library, const QByteArray& key, const QByteArray& token)
+{
+    const std::optional<ReleaseTransaction> release = library.releaseTransaction(key);
+    if (!release || release->isSharedForm)
+        return {};
+
+    QList<QByteArrayList> commands;
+    for (const WakeUps shared = sharedFormWakeUps(key); const WakeUp& wakeUp : shared) {
+        if (!wakeUp.appliesTo(token) && containsBy(release->wakeUps, wakeUp.name, &WakeUp::name))
+            commands.append(QByteArrayList { wakeUp.command(), wakeUp.name, wakeUp.message });
+    }
+    return commands;
 }
 
 KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)

@@ -30,6 +30,11 @@ struct OwnLockCall {
 [[nodiscard]] OwnLockCall ownReleaseCall(
     const FamilyRegistry& registry, const QByteArray& key, const QByteArray& token);
 
+/// The PUBLISH commands that `library` needs after ownReleaseCall(), which omits them for a token that is not typical
+/// of that library.
+[[nodiscard]] QList<QByteArrayList> chosenWakeUps(
+    const LockFamily& library, const QByteArray& key, const QByteArray& token);
+
 /// The commands that renew and release one lock, which the gate allows for as long as the lease lasts. The new TTL is
 /// the only argument that can vary.
 [[nodiscard]] KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until);

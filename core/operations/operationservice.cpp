@@ -457,8 +457,14 @@ template <typename T> void OperationService::performRecorded(OwnAct<T> act, qint
 
 void OperationService::keepLease(const Result<AcquireGrant>& grant)
 {
-    if (grant && m_gate->environment() == Environment::Production)
-        m_gate->keepLease(ownLease(grant->key, grant->token, grant->validUntil));
+    if (!grant || m_gate->environment() != Environment::Production)
+        return;
+
+    KeptLease lease = ownLease(grant->key, grant->token, grant->validUntil);
+    for (const QList<QByteArrayList> wakeUps = chosenWakeUpsOf(grant->key, grant->token);
+         const QByteArrayList& wakeUp : wakeUps)
+        lease.commands += Command(wakeUp).wire();
+    m_gate->keepLease(lease);
 }
 
 void OperationService::cancelPending()
@@ -519,6 +525,10 @@ void OperationService::startAcquisition(const AcquireRequest& request, Completio
         now.wait = std::max(std::chrono::ceil<Milliseconds>(waitUntil - SystemClock::instance().now()), 0ms);
         writeAcquisition(m_writer, now, isCanceled,
             [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
+                if (grant && request.family.isEmpty())
+                    m_acquiredLibraries.remove(request.key);
+                else if (grant)
+                    m_acquiredLibraries.insert(request.key, FamilyRegistry::instance().byName(request.family));
                 keepLease(grant);
                 if (grant)
                     Q_EMIT lockTaken(*grant, request.place);
@@ -531,9 +541,35 @@ void OperationService::startAcquisition(const AcquireRequest& request, Completio
         std::move(completion));
 }
 
-bool OperationService::isTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place) const
+std::optional<qint64> OperationService::takenUntilMs(
+    const QByteArray& key, const QByteArray& token, const LockLocation& place) const
 {
-    return m_isTaken && !isTokenOfLockscope(token) && m_isTaken(key, token, place);
+    return m_isTaken && !isTokenOfLockscope(token) ? m_isTaken(key, token, place) : std::nullopt;
+}
+
+QList<QByteArrayList> OperationService::chosenWakeUpsOf(const QByteArray& key, const QByteArray& token) const
+{
+    const FamilyId library = m_acquiredLibraries.value(key, m_chosenLibrary);
+    return library == FamilyId::None ? QList<QByteArrayList>()
+                                     : chosenWakeUps(FamilyRegistry::instance().family(library), key, token);
+}
+
+/// The lock is free already, so a refusal changes nothing.
+void OperationService::wakeChosenLibrary(const ReleaseRequest& request, UniqueFunction<void()> done)
+{
+    const QList<QByteArrayList> commands = chosenWakeUpsOf(request.key, request.token);
+    m_acquiredLibraries.remove(request.key);
+    if (commands.isEmpty())
+        return done();
+
+    const Act<void> publish = [commands](LockTarget& target, Handler<void> answered) {
+        for (qsizetype i = 0; i + 1 < commands.size(); ++i)
+            target.anyMaster().send(Command(commands.at(i)), [](const Result<ReplyView>& /*reply*/) {});
+        target.anyMaster().send(Command(commands.last()),
+            [answered = std::move(answered)](const Result<ReplyView>& /*reply*/) mutable { answered({}); });
+    };
+    m_router.perform<void>(m_router.routeTo(request.key, request.place), publish,
+        [done = std::move(done)](const Status& /*published*/) mutable { done(); });
 }
 
 void OperationService::extend(const ExtendRequest& request, Completion<AcquireGrant> completion)
@@ -544,8 +580,8 @@ void OperationService::extend(const ExtendRequest& request, Completion<AcquireGr
         return extendHold(request, {}, std::move(completion));
 
     ++m_tasks;
-    const bool isTakenToken = isTaken(request.key, request.token, request.place);
-    auto read = [this, request = request, isTakenToken, completion = std::move(completion)](
+    const std::optional<qint64> untilMs = takenUntilMs(request.key, request.token, request.place);
+    auto read = [this, request = request, isTakenToken = untilMs.has_value(), completion = std::move(completion)](
                     const Result<std::optional<ForeignHold>>& hold) mutable {
         if (!hold || (*hold && request.refusesForeignHold)) {
             completion.finish(fail(hold ? refusedForeignHold(request.key) : hold.error()));
@@ -555,8 +591,7 @@ void OperationService::extend(const ExtendRequest& request, Completion<AcquireGr
         }
         endTask();
     };
-    readForeignHold(
-        m_router, { request.key, request.token, request.place, isTakenToken, request.ttl }, std::move(read));
+    readForeignHold(m_router, { request.key, request.token, request.place, untilMs, request.ttl }, std::move(read));
 }
 
 void OperationService::extendHold(
@@ -566,7 +601,8 @@ void OperationService::extendHold(
     if (foreign)
         reason = reason.value_or(QStringLiteral("extended with the holder's token"));
 
-    const bool isOfTakenHold = !foreign && !request.isRenewal && isTaken(request.key, request.token, request.place);
+    const bool isOfTakenHold
+        = !foreign && !request.isRenewal && takenUntilMs(request.key, request.token, request.place);
     const auto prolong
         = [this, request, isOfTakenHold, entry = plannedEntryOf(foreign)](Handler<AcquireGrant> answered) {
               auto done = [this, request, isOfTakenHold, entry, answered = std::move(answered)](
@@ -594,7 +630,8 @@ void OperationService::release(const ReleaseRequest& request, Completion<Release
         return completion.finish(fail(writable.error()));
 
     ReleaseRequest known = request;
-    known.isTakenToken = isTaken(request.key, request.token, request.place);
+    const std::optional<qint64> untilMs = takenUntilMs(request.key, request.token, request.place);
+    known.isTakenToken = untilMs.has_value();
     if (!request.asItsLibrary)
         return releaseHold(known, {}, std::move(completion));
 
@@ -610,7 +647,7 @@ void OperationService::release(const ReleaseRequest& request, Completion<Release
         }
         endTask();
     };
-    readForeignHold(m_router, { known.key, known.token, known.place, known.isTakenToken }, std::move(read));
+    readForeignHold(m_router, { known.key, known.token, known.place, untilMs }, std::move(read));
 }
 
 void OperationService::releaseHold(
@@ -634,7 +671,13 @@ void OperationService::releaseHold(
             receipt.nodes = *request.votes;
             answered(released ? Result<ReleaseReceipt>(receipt) : fail(released.error()));
         };
-        (request.leaseEnd ? writeCleanup : writeRelease)(m_writer, sent, std::move(done));
+        auto wake = [this, request, done = std::move(done)](const Status& released) mutable {
+            if (released)
+                wakeChosenLibrary(request, [done = std::move(done)]() mutable { done(Status()); });
+            else
+                done(released);
+        };
+        (request.leaseEnd ? writeCleanup : writeRelease)(m_writer, sent, std::move(wake));
     };
     OwnAct<ReleaseReceipt> act { auditaction::release, request.key, request.token, request.place, reason, giveBack };
     act.foreign = std::move(foreign);

@@ -13,6 +13,7 @@
 #include "operations/restore/laterholders.h"
 #include "redis/serverfacts.h"
 
+#include <QHash>
 #include <QSet>
 
 namespace lockscope {
@@ -62,9 +63,13 @@ public:
     void setLaterHolderSource(LaterHolderSource source);
     /// `note` is called with each inspection before it is returned.
     void setInspectionListener(std::function<void(const LockInspection&)> note) { m_noteInspection = std::move(note); }
-    /// Whether Lockscope has acquired a key with a token of the user's, and that hold may still last.
-    using TakenTest = std::function<bool(const QByteArray& key, const QByteArray& token, const LockLocation& place)>;
+    /// Has a value if Lockscope has acquired a key with a token of the user's, and that hold may still last; see
+    /// ForeignChange::takenUntilMs.
+    using TakenTest = std::function<std::optional<qint64>(
+        const QByteArray& key, const QByteArray& token, const LockLocation& place)>;
     void setTakenTest(TakenTest isTaken) { m_isTaken = std::move(isTaken); }
+    /// The library whose waiters a release wakes, unless the acquisition has named one.
+    void chooseLibrary(FamilyId library) { m_chosenLibrary = library; }
     /// Lets the caller see a lock before an acquisition, extension or release changes its idle time or its TTL.
     struct WriteObserver {
         std::function<bool(const QByteArray& key, const LockLocation& place, bool changesTtl)> needsRead {};
@@ -136,7 +141,10 @@ private:
     [[nodiscard]] Status checkWritable(const char* what, const QByteArray& key, const QByteArray& token = {}) const;
     void addFormerHold(const AcquireRequest& request, UniqueFunction<void(AcquireRequest)> next);
     void startAcquisition(const AcquireRequest& request, Completion<AcquireGrant> completion);
-    [[nodiscard]] bool isTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place) const;
+    [[nodiscard]] std::optional<qint64> takenUntilMs(
+        const QByteArray& key, const QByteArray& token, const LockLocation& place) const;
+    [[nodiscard]] QList<QByteArrayList> chosenWakeUpsOf(const QByteArray& key, const QByteArray& token) const;
+    void wakeChosenLibrary(const ReleaseRequest& request, UniqueFunction<void()> done);
     void extendHold(
         const ExtendRequest& request, std::optional<ForeignHold> foreign, Completion<AcquireGrant> completion);
     void releaseHold(
@@ -156,6 +164,8 @@ private:
     std::function<void(const LockInspection&)> m_noteInspection;
     WriteObserver m_writeObserver;
     TakenTest m_isTaken;
+    FamilyId m_chosenLibrary = FamilyId::None;
+    QHash<QByteArray, FamilyId> m_acquiredLibraries; // by key, as the acquisitions have named them
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;

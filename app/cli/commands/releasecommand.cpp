@@ -9,6 +9,7 @@
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
+#include "families/familyregistry.h"
 
 namespace lockscope::cli {
 
@@ -39,6 +40,9 @@ private:
 
 Result<int> ReleaseCommand::run(Session& session)
 {
+    const FamilyId library = FamilyRegistry::instance().byName(invocation().typed.families.value(0).toUtf8());
+    if (library != FamilyId::None)
+        invocation().deployment.watch.families = { library };
     if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
     findTypedToken(session, *m_token);

@@ -25,6 +25,8 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
     session.invocation().deployment.watch.matches = { candidatesOfShortened(typed) };
     session.invocation().deployment.watch.possible = true; // `list --possible` shortens keys too
     session.invocation().deployment.watch.deep = true;
+    if (session.invocation().isForOwnLock)
+        session.invocation().deployment.watch.families.clear(); // its token need not be typical of the library
     const Result<LockSnapshot> snapshot = session.listOnce();
     session.invocation().deployment = before;
     if (!snapshot)

@@ -7,7 +7,10 @@
 #include "operations/model/serveridentity.h"
 #include "operations/restore/savedttl.h"
 
+#include <QDateTime>
 #include <QPointer>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -67,37 +70,69 @@ bool forbidsOnlyInspection(const Error& error)
         || (error.kind == ErrorKind::NotSupported && troubleOf(error) == Trouble::None);
 }
 
+/// Whether the hold, which was read since `askedAt`, expires when Lockscope's own does. The token alone proves nothing:
+/// an application can use the same one, and a secret one is not stored.
+bool hasTakenExpiry(const LockInspection& seen, const ForeignChange& change, SteadyTime askedAt)
+{
+    // The stored time is an upper bound, which a slow reply raises.
+    constexpr auto mostEarlier = 2s;
+    constexpr auto mostLater = 250ms;
+    if (change.takenUntilMs.value_or(0) == 0)
+        return change.takenUntilMs.has_value();
+
+    const SteadyTime now = steadyNow();
+    const SteadyTime taken = now + Milliseconds(*change.takenUntilMs - QDateTime::currentMSecsSinceEpoch());
+    const SteadyTime earliest = taken - mostEarlier;
+    const SteadyTime latest = taken + mostLater;
+    const auto fitsTtl = [&](qint64 ttlMs) {
+        return ttlMs >= 0 && askedAt + Milliseconds(ttlMs) <= latest && now + Milliseconds(ttlMs) >= earliest;
+    };
+    if (!seen.nodes.isEmpty())
+        return std::ranges::any_of(seen.nodes,
+            [&](const NodeLook& node) { return node.exists && node.token == change.token && fitsTtl(node.ttlMs); });
+    if (seen.keyDeadline)
+        return *seen.keyDeadline >= earliest - (now - askedAt) && *seen.keyDeadline <= latest + (now - askedAt);
+    return fitsTtl(seen.ttlMs);
+}
+
+/// An inspection waits for every master of a quorum, and a job's own lock could expire meanwhile.
+bool mayExpireDuringRead(const LockRouter& router, const ForeignChange& change)
+{
+    constexpr qint64 longestReadMs = 10'000;
+    return change.newTtl && change.takenUntilMs && router.map().isQuorumGroup()
+        && *change.takenUntilMs - QDateTime::currentMSecsSinceEpoch() < longestReadMs;
+}
+
 } // namespace
 
 void readForeignHold(LockRouter& router, const ForeignChange& change, ForeignHoldHandler done)
 {
-    // An inspection waits for every master, and a job's own lock could expire meanwhile.
-    if (isTokenOfLockscope(change.token) || (change.isTakenToken && change.newTtl))
+    if (isTokenOfLockscope(change.token) || mayExpireDuringRead(router, change))
         return done(std::optional<ForeignHold>());
 
     const auto read = [change](LockTarget& target, ForeignHoldHandler replied) {
-        auto inspected = [target = QPointer(&target), change, replied = std::move(replied)](
+        auto inspected = [target = QPointer(&target), change, askedAt = steadyNow(), replied = std::move(replied)](
                              const Result<LockInspection>& seen) mutable {
             if (!seen || !target)
                 return replied(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
-            if (!isForeignHold(*seen, change.token, change.isTakenToken))
+            if (!isForeignHold(*seen, change.token, hasTakenExpiry(*seen, change, askedAt)))
                 return replied(std::optional<ForeignHold>());
             saveForeignHold(*target, *seen, change, std::move(replied));
         };
         target.inspect(change.key, std::move(inspected), { change.token });
     };
 
-    auto finished
-        = [isTaken = change.isTakenToken, done = std::move(done)](Result<std::optional<ForeignHold>> hold) mutable {
-              if (hold || interruptsSaving(hold.error()) || hold.error().kind == ErrorKind::Cancelled)
-                  return done(std::move(hold));
-              if (isTaken || !forbidsOnlyInspection(hold.error()))
-                  return done(std::optional<ForeignHold>());
+    auto finished = [isTaken = change.takenUntilMs.has_value(), done = std::move(done)](
+                        Result<std::optional<ForeignHold>> hold) mutable {
+        if (hold || interruptsSaving(hold.error()) || hold.error().kind == ErrorKind::Cancelled)
+            return done(std::move(hold));
+        if (isTaken || !forbidsOnlyInspection(hold.error()))
+            return done(std::optional<ForeignHold>());
 
-              ForeignHold unread = unsavedHold(FamilyId::None);
-              unread.isUnread = true;
-              done(std::optional(std::move(unread)));
-          };
+        ForeignHold unread = unsavedHold(FamilyId::None);
+        unread.isUnread = true;
+        done(std::optional(std::move(unread)));
+    };
     router.perform<std::optional<ForeignHold>>(router.routeTo(change.key, change.place), read, std::move(finished));
 }
 

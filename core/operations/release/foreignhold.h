@@ -20,7 +20,8 @@ struct ForeignChange {
     QByteArray key;
     QByteArray token;
     LockLocation place {};
-    bool isTakenToken = false; ///< see isForeignHold()
+    /// If Lockscope has acquired the key with this token: when that hold expires (wall clock, ms); 0: unknown.
+    std::optional<qint64> takenUntilMs {};
     std::optional<Milliseconds> newTtl {}; ///< no value: a release
 };
 

@@ -4,6 +4,7 @@
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 
+#include <QFile>
 #include <QTest>
 
 using namespace lockscope;
@@ -26,6 +27,10 @@ private Q_SLOTS:
     void aHandBackNeedsATtl();
     void onlyATypedConfirmationHidesALaterHolder();
     void aChosenLibraryIsWoken();
+    void aLaterHoldIsNotAnOwnLock();
+    void aChosenLibraryIsWokenWithAnyToken();
+    void aTraceThatMissedLocksIsNoPass();
+    void aWatchGivesNoFalseReasonForPolling();
 
 private:
     CliResult run(const QByteArray& words) { return m_cli->run(QString::fromUtf8(words).split(u' ')); }
@@ -190,6 +195,7 @@ void CliSafeWritesTest::aBareTtlMustBeWholeSeconds()
         QCOMPARE(refused.status, 2);
         QVERIFY2(refused.err.contains("--ttl 600s") && refused.err.contains("--ttl 600ms"), refused.err.constData());
         QCOMPARE(run(command + " --ttl 86400").status, 2);
+        QCOMPARE(run(command + " --ttl 6e2").status, 2);
         QVERIFY(exists("lock:a") && !exists("lock:b"));
         QCOMPARE(run(command + " --ttl 500000").status, 0);
     }
@@ -235,6 +241,64 @@ void CliSafeWritesTest::aChosenLibraryIsWoken()
     QCOMPARE(force("lock:a --any-token --family spring-integration").status, 0);
     ask("PUBLISH lock-channel nothing");
     QCOMPARE(waiter.read().items.value(2).text, "lock:a");
+}
+
+void CliSafeWritesTest::aLaterHoldIsNotAnOwnLock()
+{
+    QVERIFY(saveAsProduction());
+    for (const auto& [ours, theirs] : { std::pair("1234"_ba, "5678"_ba), std::pair("deploy"_ba, "deploy"_ba) }) {
+        const QByteArray key = "lock:" + ours;
+        QCOMPARE(run("acquire " + key + " --ttl 1h --token " + ours).status, 0);
+        ask("SET " + key + " " + theirs + " EX 600");
+        QCOMPARE(run("extend " + key + " --ttl 1h --token " + theirs).status, 3);
+        QCOMPARE(run("release " + key + " --token " + theirs).status, 3);
+        QVERIFY(exists(key));
+    }
+}
+
+void CliSafeWritesTest::aChosenLibraryIsWokenWithAnyToken()
+{
+    BlockingClient waiter(m_cli->server().socketPath());
+    waiter.run({ "SUBSCRIBE", "orders-channel" });
+    QCOMPARE(run("acquire orders:unchosen --token deploy -- true").status, 0);
+    QCOMPARE(run("acquire orders:token --family spring-integration --token deploy -- true").status, 0);
+    QCOMPARE(run("acquire orders:fence --family spring-integration --fence -- true").status, 0);
+    QCOMPARE(run("acquire orders:steps --family spring-integration --token deploy").status, 0);
+    QCOMPARE(run("release orders:steps --family spring-integration --token deploy").status, 0);
+
+    ask("PUBLISH orders-channel nothing");
+    for (const char* message : { "orders:token", "orders:fence", "orders:steps", "nothing" })
+        QCOMPARE(waiter.read().items.value(2).text, message);
+}
+
+void CliSafeWritesTest::aTraceThatMissedLocksIsNoPass()
+{
+    QFile capture(m_cli->path(u"capture"_s));
+    QVERIFY(capture.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+    const QByteArray analyze = "trace --fail-on-findings --in " + capture.fileName().toUtf8();
+    capture.write("OK\n1767225600.000001 [0 10.0.0.1:5000] \"set\" \"lock:b\" \"t\" \"nx\" \"px\" \"30000\"\n");
+    QCOMPARE(run(analyze).status, 0);
+    capture.write("Error: Server closed the connection\n");
+    QCOMPARE(run(analyze).status, 1);
+
+    ask("ACL SETUSER default -scan");
+    const CliResult traced = run("trace --yes --force --duration 1s --fail-on-findings");
+    QVERIFY2(traced.status == 1 && traced.err.contains("inconclusive"), traced.err.constData());
+}
+
+void CliSafeWritesTest::aWatchGivesNoFalseReasonForPolling()
+{
+    ask("CONFIG SET notify-keyspace-events KA");
+    ask("CONFIG SET maxmemory 10mb");
+    const auto watch = m_cli->startWithProgress({ u"watch"_s });
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+    ask("CONFIG SET maxmemory 0");
+    QTRY_VERIFY_WITH_TIMEOUT(ask("PUBSUB NUMPAT") != "0", 60'000);
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+
+    watch->terminate();
+    const QByteArray notes = CliFixture::finish(*watch).err;
+    QVERIFY2(notes.contains("free again") && !notes.contains("sends no keyspace events"), notes.constData());
 }
 
 QTEST_GUILESS_MAIN(CliSafeWritesTest)
