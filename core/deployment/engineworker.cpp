@@ -203,8 +203,10 @@ void EngineWorker::rememberTaken(const AcquireGrant& grant, const LockLocation& 
     if (!needsTakenEntry(grant))
         return;
     const qint32 database = databaseAt(place);
-    // The check for a failover can take seconds after the TTL has begun.
-    const auto elapsed = std::chrono::floor<Milliseconds>(steadyNow() - (grant.deadline().latest - grant.ttl));
+    // A slow check for a failover raises the upper bound, long after the TTL has begun.
+    const DeadlineRange range = grant.deadline();
+    const SteadyTime expiry = std::min<SteadyTime>(range.latest, range.earliest + 1500ms);
+    const auto elapsed = std::chrono::floor<Milliseconds>(steadyNow() - (expiry - grant.ttl));
     const KeyMarks::Entry entry = withTakenHold(m_options.watch.marks.entryOf(database, grant.key), grant,
         SystemClock::instance().wallNow().toMSecsSinceEpoch() - elapsed.count());
     mark(database, grant.key, entry);
