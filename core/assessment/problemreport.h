@@ -134,7 +134,7 @@ struct ProblemReport {
     quint64 lockCount = 0;
     quint64 possibleLocks = 0; ///< keys with mixed evidence, which no rule judges
     quint64 otherSuspects = 0; ///< locks that are possibly stuck, but part of no problem
-    /// By group, the locks without a TTL that are too young for a problem or a lead. Only a diagnosis lists them.
+    /// By group, the locks without a TTL that are too young for a problem or a lead. A watch lists some after a trace.
     std::vector<std::vector<SharedLock>> youngWithoutTtl {};
     bool wasTraced = false; ///< MONITOR ran
     Milliseconds duration { 0 }; ///< of the observation

@@ -28,8 +28,10 @@ bool isYoungWithoutTtl(const LockRecord& lock, SteadyTime now)
     return lacksTtl && now < oldFrom && !assess(lock, now).problem;
 }
 
+} // namespace
+
 /// Locks that were abandoned together become a problem one by one, and an observation can end in between.
-void addYoungLocksWithoutTtl(ProblemReport& report, const LockMirror& locks, const QueryMatcher* matcher)
+void addYoungLocksWithoutTtl(ProblemReport& report, const std::vector<SharedLock>& locks)
 {
     QSet<LockPlace> reported;
     for (const Problem& problem : report.problems) {
@@ -38,11 +40,10 @@ void addYoungLocksWithoutTtl(ProblemReport& report, const LockMirror& locks, con
     }
 
     std::map<LockPlace, std::vector<SharedLock>> groups;
-    locks.each([&](const SharedLock& lock) {
-        if (isYoungWithoutTtl(*lock, report.takenAt) && !reported.contains({ lock->database, lock->key })
-            && (!matcher || matcher->concerns(*lock)))
+    for (const SharedLock& lock : locks) {
+        if (isYoungWithoutTtl(*lock, report.takenAt) && !reported.contains({ lock->database, lock->key }))
             groups[{ lock->database, groupPatternOf(lock->key) }].push_back(lock);
-    });
+    }
 
     for (Problem& problem : report.problems) {
         const bool countsLocks = problem.rule == Rule::NoTtl && problem.isCurrent() && problem.keys.size() > 1;
@@ -57,8 +58,6 @@ void addYoungLocksWithoutTtl(ProblemReport& report, const LockMirror& locks, con
     for (auto& [group, holds] : groups)
         report.youngWithoutTtl.push_back(std::move(holds));
 }
-
-} // namespace
 
 ObservationPeriod::ObservationPeriod(Milliseconds limit, const Clock& clock)
     : m_clock(clock)
@@ -211,7 +210,13 @@ ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) cons
         joinStoppedGroups(result, m_log.finder().account());
     }
     addUnjudgedWaiters(result);
-    addYoungLocksWithoutTtl(result, m_locks, matcher());
+
+    std::vector<SharedLock> withoutTtl;
+    m_locks.each([&](const SharedLock& lock) {
+        if (!lock->hasDeadline() && (!m_matcher || m_matcher->concerns(*lock)))
+            withoutTtl.push_back(lock);
+    });
+    addYoungLocksWithoutTtl(result, withoutTtl);
     return result;
 }
 

@@ -8,6 +8,9 @@
 
 namespace lockscope {
 
+/// Fills ProblemReport::youngWithoutTtl from these current holds. The report must have its groups. Any thread.
+void addYoungLocksWithoutTtl(ProblemReport& report, const std::vector<SharedLock>& locks);
+
 /// The view of a problem log for one diagnosis, from its start to its report. It has no I/O and reads only the injected
 /// clock, so a recorded incident can be replayed through it. One thread.
 class ObservationPeriod {

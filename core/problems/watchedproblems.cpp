@@ -3,6 +3,8 @@
 
 #include "assessment/results/commonstop.h"
 #include "assessment/results/reportgroups.h"
+#include "assessment/thresholds.h"
+#include "problems/observationperiod.h"
 #include "problems/problemtally.h"
 
 namespace lockscope {
@@ -19,6 +21,19 @@ bool isListedAfterItsEnd(const Problem& problem)
         return false;
     const bool hasExpired = problem.ending == HoldEnd::Expired && problem.severity != TraceSeverity::Info;
     return hasExpired || problem.kind == ProblemKind::Lost || problem.kind == ProblemKind::LeaseTooShort;
+}
+
+/// Whether a finished trace saw the only expiry of a group, whose holds have been released in time since. That does not
+/// prove a fix, but it is an event of the past until another hold expires.
+bool isSinglePastExpiry(const Problem& problem, const LockAccount& account)
+{
+    const ExpiryRecord& expiries = problem.values.expiries;
+    const bool isTraceOver = problem.finding && problem.verdict.findingAge > threshold::currentEvidence;
+    if (problem.kind != ProblemKind::LeaseTooShort || problem.hasEnded() || expiries.count != 1 || !isTraceOver)
+        return false;
+
+    const LockAccount::Totals* group = account.totalsOf(problem.database, problem.keys.value(0));
+    return group && group->lastReleasedMs > expiries.lastMs;
 }
 
 void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
@@ -155,7 +170,14 @@ ProblemReport WatchedProblems::view() const
             && (problem.resolution != Resolution::Declared || problem.remembered->origin == ServerOrigin::OtherServer);
     });
 
+    if (m_trace && m_held)
+        addYoungLocksWithoutTtl(result, m_held->sample().oldest);
+
     for (Problem& problem : std::exchange(result.problems, {})) {
+        if (isSinglePastExpiry(problem, account())) {
+            problem.resolve(Resolution::NotSeen, problem.values.expiries.lastMs);
+            problem.startedAtMs = std::min(problem.startedAtMs, problem.endedAtMs);
+        }
         // Nothing may offer to release a hold that has ended.
         if (problem.hasEnded())
             problem.locks.clear();

@@ -451,6 +451,19 @@ void addOmissions(Incident& incident, const WatchStatus& status)
 
 QString incidentFirstLine(const Incident& incident) { return incidentHeadline(incident, true); }
 
+QStringList incidentRemarks(const Incident& incident)
+{
+    QStringList lines;
+    for (const std::vector<SharedLock>& holds : incident.diagnosis.youngWithoutTtl) {
+        const QString line = holds.size() == 1
+            ? IncidentText::tr("%1 has no TTL, but is too recent to judge.")
+            : IncidentText::tr("Locks like %1 have no TTL, but are too recent to judge.");
+        lines += line.arg(displayText(holds.front()->key));
+    }
+    return lines + youngPossibleLockLines(incident) + furtherSlowdownLines(incident, true)
+        + unseenLines(incident.diagnosis, false, true);
+}
+
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
     const ProblemReport& diagnosis = incident.diagnosis;

@@ -173,6 +173,31 @@ bool SlowSpell::explains(qint64 heldMs) const
     return isOngoing() && didHoldersRelease && heldMs <= threshold::unusualHoldFactor * slowMs;
 }
 
+bool SlowSpell::isChangeIn(const ActivityLog& log, const LockPlace& place) const
+{
+    constexpr qint64 shortestEarlierUseMs = 10'000;
+    constexpr qint64 leastShareRise = 3;
+    const qint64 barMs = activityBarMs(log.period());
+    const qint64 firstSlowBar = (fromMs - activityBarMs(ActivityPeriod::TwoMinutes)) / barMs;
+    const QMap<qint64, GroupSums> bars = log.entries().value(place).bars;
+
+    HoldLengths before;
+    HoldLengths since;
+    QList<qint64> earlierBars;
+    for (auto bar = bars.cbegin(); bar != bars.cend(); ++bar) {
+        (bar.key() < firstSlowBar ? before : since).add(bar.value().lengths);
+        if (bar.key() < firstSlowBar && bar.value().lengths.count() > 0)
+            earlierBars += bar.key();
+    }
+    if (earlierBars.isEmpty()
+        || (earlierBars.constLast() - earlierBars.constFirst() - 1) * barMs < shortestEarlierUseMs)
+        return false;
+
+    const qint64 leastSlowMs = leastSlowMsOf(usualMs, slowMs);
+    return since.atLeast(leastSlowMs).count() * before.count()
+        > leastShareRise * before.atLeast(leastSlowMs).count() * since.count();
+}
+
 void SlowSpell::follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued)
 {
     const ActivityLog::Latest recent = log.latest(place, busyShareSpanMs);

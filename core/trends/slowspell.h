@@ -43,6 +43,8 @@ struct SlowSpell {
     [[nodiscard]] bool isOngoing() const { return fromMs != 0 && endedMs == 0; }
     /// Whether the spell lasts, and a current hold of this age is just another of its slow holds.
     [[nodiscard]] bool explains(qint64 heldMs) const;
+    /// Whether `log` shows the lock in use before the spell, with a far smaller share of slow holds.
+    [[nodiscard]] bool isChangeIn(const ActivityLog& log, const LockPlace& place) const;
     /// Call it after each addition to `log`, which must have the shortest period. `isRunContinued` is as
     /// LongHoldRun::isContinuedBy(), for the current hold.
     void follow(const ActivityLog& log, const LockPlace& place, const LongHoldRun& run, bool isRunContinued);

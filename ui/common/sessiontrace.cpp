@@ -24,6 +24,7 @@ SessionTrace::SessionTrace(Session* session)
     connect(session, &Session::statusChanged, this, &SessionTrace::countProblems);
     connect(m_problems, &ProblemWatch::changed, this, &SessionTrace::countProblems);
     connect(m_flow, &TraceFlow::reportChanged, this, &SessionTrace::noteCompleteDiagnosis);
+    connect(m_flow, &TraceFlow::reportChanged, this, &SessionTrace::followTracedTally);
     connect(&m_firstCheck, &QTimer::timeout, this, &SessionTrace::countProblems);
     connect(session, &Session::statusChanged, this, &SessionTrace::followRefusal);
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
@@ -42,8 +43,29 @@ void SessionTrace::countProblems()
         m_firstCheck.stop();
     else if (!m_firstCheck.isActive())
         m_firstCheck.start(std::chrono::seconds(1));
-    if (std::exchange(m_tally, tally) != tally)
+
+    const bool isChanged = std::exchange(m_tally, tally) != tally;
+    followTracedTally();
+    if (isChanged)
         Q_EMIT tallyChanged();
+}
+
+void SessionTrace::followTracedTally()
+{
+    // The problems include the final report of a trace within this time.
+    constexpr Milliseconds assessmentDelay { 3000 };
+
+    const std::optional<TraceReport>& report = m_flow->report();
+    if (!report || !report->isFinal)
+        m_traceEndedAt.reset();
+    else if (!m_traceEndedAt || m_flow->step() == TraceFlow::Step::Running)
+        m_traceEndedAt = steadyNow();
+
+    if (m_traceEndedAt && m_problems->diagnosis().takenAt > *m_traceEndedAt + assessmentDelay)
+        return;
+    m_tracedTally = m_tally;
+    if (m_traceEndedAt && m_tracedTally.state == ProblemTally::State::Checking)
+        m_tracedTally.state = ProblemTally::State::Incomplete;
 }
 
 void SessionTrace::noteCompleteDiagnosis()

@@ -6,6 +6,8 @@
 #include "problemlines/tracedcauses.h"
 #include "problems/problemtally.h"
 
+#include <optional>
+
 namespace lockscope {
 
 class NextHolders;
@@ -23,6 +25,8 @@ public:
     [[nodiscard]] NextHolders& nextHolders() const { return *m_nextHolders; }
     /// The count that every part of the window shows. It is always about the present.
     [[nodiscard]] const ProblemTally& tally() const { return m_tally; }
+    /// As tally() while a trace runs, and then as of its end.
+    [[nodiscard]] const ProblemTally& tracedTally() const { return m_tracedTally; }
     void setQuietSince(qint64 wallMs); ///< see ProblemTally::quietSinceMs
     /// The latest cause that the answer line had for each group, also after the line has dropped it.
     [[nodiscard]] const std::vector<TracedCause>& causes() const { return m_causes; }
@@ -49,6 +53,7 @@ Q_SIGNALS:
 private:
     void followRefusal();
     void countProblems();
+    void followTracedTally();
     void noteCompleteDiagnosis();
     [[nodiscard]] QList<qint32> watchedDatabases() const;
 
@@ -60,6 +65,8 @@ private:
     QString m_refusal;
     ProblemCounter m_counter;
     ProblemTally m_tally;
+    ProblemTally m_tracedTally;
+    std::optional<SteadyTime> m_traceEndedAt;
     std::vector<TracedCause> m_causes;
     QList<CompleteDiagnosis> m_completeDiagnoses;
     qint64 m_quietSinceMs = 0;

@@ -37,6 +37,7 @@ DiagnosisMessage::DiagnosisMessage(const Session& session, TimelineKeeper& timel
     connect(&trace.flow(), &TraceFlow::changed, this, &DiagnosisMessage::followStep);
     connect(&trace.flow(), &TraceFlow::reportChanged, this, &DiagnosisMessage::followReport);
     connect(&trace.problems(), &ProblemWatch::changed, this, &DiagnosisMessage::showOnceAssessed);
+    connect(&trace, &SessionTrace::tallyChanged, this, &DiagnosisMessage::withdrawOutdatedResult);
     connect(&session, &Session::statusChanged, this, &DiagnosisMessage::showOnceAssessed);
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_assessment.stop();
@@ -73,6 +74,13 @@ void DiagnosisMessage::showOnceAssessed()
     if (m_assessment.isActive() && report && problems.diagnosis().takenAtMs >= m_untilMs
         && problems.diagnosis().duration.count() == report->durationMs)
         showResult();
+}
+
+/// A result without a problem must not stand beside a current one. The timeline keeps it.
+void DiagnosisMessage::withdrawOutdatedResult()
+{
+    if (m_strip->tone() != Tone::Warning && m_session.trace().tally().problems > 0)
+        m_strip->clear();
 }
 
 void DiagnosisMessage::showResult()

@@ -29,6 +29,7 @@ private:
     void followReport();
     void showOnceAssessed();
     void showResult();
+    void withdrawOutdatedResult();
 
     const Session& m_session;
     TimelineKeeper& m_timeline;

@@ -63,6 +63,7 @@ IncidentExport exportOfPresent(const WindowContext& context, const ConnectionCho
     const Deployment* deployment = context.session.deployment();
     Incident incident { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
         adviceTarget(context.session.trace(), commandTarget(choice)), SafetySettings::read().maximumLocksPerAct };
+    incident.diagnosis.youngWithoutTtl.clear(); // the file would count them, but a watch has only a sample
     incident.evictions = context.session.trace().problems().evictions();
     addOmissions(incident, context.session.status());
     const FactSources sources = presentFactSources(context.session.trace());

@@ -362,7 +362,7 @@ void TracePanel::showSummary(const TraceReport& report)
     if (isDetail && !m_summaryFold->isChecked())
         return m_summary->clear();
 
-    const QString tally = tallySentence(m_trace.tally());
+    const QString tally = tallySentence(m_trace.tracedTally());
     const QString verdict = m_locks.isEverything() ? tally : tr("All locks: %1").arg(tally);
     m_summary->showMessage(
         isCutShort ? Tone::Warning : Tone::Neutral, verdict + u' ' + traceExtentText(report), details.join(u'\n'));

@@ -85,6 +85,11 @@ QString contentionHeading(const ContentionGroup& group)
         .arg(contentionGroupName(group), total, waitFigureText(WaitFigure::Time, double(all.waitMaxMs), all.bound));
 }
 
+bool hasReportedWaits(const ContentionGroup& group)
+{
+    return group.cause != ContentionCause::None || (group.figures.waitedMs != 0 && !group.isThrottle);
+}
+
 ContentionTable contentionTableOf(const ContentionGroup& group, const Contention& contention, qsizetype mostClients)
 {
     ContentionTable table;
@@ -131,7 +136,7 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
     QList<ContentionTable> tables;
     qint64 omitted = 0;
     for (const ContentionGroup& group : contention.groups) {
-        if (group.cause == ContentionCause::None && (group.figures.waitedMs == 0 || group.isThrottle))
+        if (!hasReportedWaits(group))
             continue;
 
         if (tables.size() < mostGroups)
@@ -145,6 +150,19 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
             += ContentionText::tr("The JSON output has %n more groups with waits.", nullptr, pluralCount(omitted));
     }
     return tables;
+}
+
+QStringList contentionSentences(const Contention& contention)
+{
+    QStringList sentences;
+    for (const ContentionGroup& group : contention.groups) {
+        if (!hasReportedWaits(group))
+            continue;
+        sentences += contentionHeading(group);
+        if (group.cause != ContentionCause::None)
+            sentences.last() += u'\n' + group.explanation + u' ' + group.nextStep;
+    }
+    return sentences;
 }
 
 QString abandonedWaitsText(const ContentionFigures& figures)

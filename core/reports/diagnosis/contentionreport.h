@@ -21,6 +21,8 @@ struct ContentionTable {
 void writeContention(JsonWriter& json, const Contention& contention);
 /// The groups in which clients waited most. Without `isFull`, only a few groups and clients.
 [[nodiscard]] QList<ContentionTable> contentionTables(const Contention& contention, bool isFull);
+/// The headings of those tables, each with the cause of its waits.
+[[nodiscard]] QStringList contentionSentences(const Contention& contention);
 /// `≥ 3`, `0`, or `?` if clients may have given up unseen.
 [[nodiscard]] QString abandonedWaitsText(const ContentionFigures& figures);
 /// The rows with aligned columns. A name that does not fit into `cells` has a line of its own; 0 breaks no line.

@@ -109,6 +109,14 @@ void nameProblem(IncidentRow& row, ProblemKind kind, Urgency urgency)
     row.tone = tones.at(size_t(urgency));
 }
 
+/// A problem that has ended blocks nobody, but its incident knows whether it did.
+Urgency urgencyOfListed(const Problem& problem, const std::optional<RecordedIncident>& stored)
+{
+    const RecordedIncident* incident = stored ? &*stored : problem.remembered.get();
+    const bool hasBlocked = problem.hasEnded() && incident && urgencyOf(*incident) == Urgency::Blocking;
+    return hasBlocked ? Urgency::Blocking : urgencyOf(problem);
+}
+
 void nameAlert(IncidentRow& row, const Notice& alert)
 {
     const bool isCritical = alert.severity == AlertSeverity::Critical;
@@ -256,7 +264,7 @@ IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& repo
         .isOngoing = state == ProblemState::Current };
     const Notice alert = entry.alerts.value(0);
     if (entry.problem) {
-        nameProblem(row, entry.problem->kind, urgencyOf(*entry.problem));
+        nameProblem(row, entry.problem->kind, urgencyOfListed(*entry.problem, entry.incident));
         row.locks = incidentLocksText(*entry.problem);
     } else if (entry.incident) {
         Problem named;

@@ -251,6 +251,15 @@ QList<AuditEntry> actionsOfTimeline(const TimelineSources& sources)
     return actions;
 }
 
+/// The entry of a trace says only who traced what, so nothing else tells two traces apart.
+QByteArray timelineIdOfAction(const AuditEntry& action)
+{
+    QStringList what { action.action, action.osUser };
+    if (action.action != QLatin1StringView(auditaction::trace))
+        what << action.outcome << action.reason << QString::number(action.batch);
+    return timelineIdOf("action " + what.join(u'\n').toUtf8(), action.key.isEmpty() ? 0 : action.database, action.key);
+}
+
 void addOperatorEntries(QList<TimelineEntry>& entries, const TimelineSources& sources)
 {
     const QList<NotedDiagnosis>& diagnoses = sources.notes.diagnoses();
@@ -269,9 +278,7 @@ void addOperatorEntries(QList<TimelineEntry>& entries, const TimelineSources& so
         if (isTraceOfAll && std::ranges::any_of(diagnoses, isItsResult))
             continue;
 
-        const QStringList what { action.action, action.osUser, action.outcome, action.reason,
-            QString::number(action.batch) };
-        entries.append({ .id = timelineIdOf("action " + what.join(u'\n').toUtf8(), action.database, action.key),
+        entries.append({ .id = timelineIdOfAction(action),
             .atMs = action.atMs,
             .endedMs = action.atMs,
             .action = std::make_shared<const AuditEntry>(action) });

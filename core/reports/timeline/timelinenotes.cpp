@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/timeline/timelinenotes.h"
 
+#include "assessment/advice/contentioncause.h"
+#include "assessment/assessmenttext.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/thresholds.h"
 #include "problemlines/problemcells.h"
+#include "reports/diagnosis/contentionreport.h"
+#include "reports/diagnosis/pagereport.h"
 #include "reports/diagnosisreport.h"
 #include "trends/activitytext.h"
 
@@ -73,6 +77,42 @@ void addExpiryFacts(NotedLead& lead, const NotedLead& earlier, const LockAccount
         lead.acquiredAgainMs = earlier.acquiredAgainMs;
     else if (wasFollowed && !totals->hasOtherKeys && totals->lastAcquiredMs >= lead.atMs)
         lead.acquiredAgainMs = totals->lastAcquiredMs;
+}
+
+/// A lock that has had its slow holds from the start has not slowed down. The logs forget the time before a long spell,
+/// so one that is `noted` stays a slowdown.
+bool isSpellASlowdown(const GroupTrend& trend, const LockTrends& trends, const QList<NotedSlowdown>& noted)
+{
+    const auto isThisSpell = [&trend](const NotedSlowdown& known) {
+        return known.isSpell && known.group.place == trend.place && known.slowdown.fromMs == trend.slow.fromMs;
+    };
+    const auto isChangeWithin
+        = [&](ActivityPeriod period) { return trend.slow.isChangeIn(trends.log(period), trend.place); };
+
+    return std::ranges::any_of(noted, isThisSpell)
+        || (trend.slow.isOngoing()
+            && (isChangeWithin(ActivityPeriod::TwoMinutes) || isChangeWithin(ActivityPeriod::QuarterHour)));
+}
+
+/// The phrase of a problem that is over may say only how it ended.
+QString diagnosedProblemSentence(const Problem& problem, const CardContext& context)
+{
+    const QString sentence = problemSentence(problem, context);
+    return problem.isCurrent() ? sentence : labeledPageLine(problemKindTitle(problem.kind), sentence);
+}
+
+void addDiagnosedRemarks(NotedDiagnosis& noted, const Incident& incident)
+{
+    const Contention contention = explainedContention(incident.diagnosis);
+    noted.waits = contentionSentences(contention);
+    for (const ContentionGroup& group : contention.groups)
+        noted.keys += group.topKey.key;
+
+    noted.remarks = incidentRemarks(incident);
+    for (const std::vector<SharedLock>& holds : incident.diagnosis.youngWithoutTtl)
+        noted.keys += holds.front()->key;
+    for (const PossibleLock& possible : incident.possibleLocks)
+        noted.keys += possible.key;
 }
 
 QStringList recentSlowdownSentences(QList<NotedSlowdown> slowdowns, qint64 nowMs)
@@ -175,7 +215,7 @@ void TimelineNotes::followSlowdowns(const LockTrends& trends, qint64 nowMs)
 
     for (const GroupTrend& trend : trends.groups()) {
         const SlowSpell& spell = trend.slow;
-        if (spell.fromMs == 0 || trend.holds.hasLeader)
+        if (spell.fromMs == 0 || trend.holds.hasLeader || !isSpellASlowdown(trend, trends, m_slowdowns))
             continue;
         const Slowdown slowdown { .fromMs = spell.fromMs,
             .untilMs = spell.isOngoing() ? nowMs : spell.endedMs,
@@ -193,23 +233,27 @@ NotedDiagnosis TimelineNotes::addDiagnosis(Incident incident, qint64 fromMs, qin
     const ProblemReport& report = incident.diagnosis;
     NotedDiagnosis noted { .fromMs = fromMs,
         .untilMs = untilMs,
+        .observedMs = report.duration.count(),
         .headline = incidentFirstLine(incident),
         .currentProblems = report.counts().current,
         .isAllClear = answerOf(report) == Answer::Working && report.coverage.isComplete() };
 
     const CardContext context { .now = report.takenAt, .report = &report, .isForWindow = true };
+    QStringList past;
     for (const std::vector<Problem>* problems : { &report.problems, &report.settled }) {
         for (const Problem& problem : *problems) {
             if (problem.severity == TraceSeverity::Info)
                 continue;
-            noted.problems += problemSentence(problem, context);
+            (problem.isCurrent() ? noted.problems : past) += diagnosedProblemSentence(problem, context);
             noted.keys += problem.keys.mid(0, 2);
         }
     }
+    noted.problems += past;
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads) {
         noted.leads += leadSentence(lead, report);
         noted.keys += lead.keys.mid(0, 1);
     }
+    addDiagnosedRemarks(noted, incident);
 
     m_diagnoses += noted;
     dropOldestNotes(m_diagnoses);

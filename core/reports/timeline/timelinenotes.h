@@ -41,9 +41,12 @@ struct NotedSlowdown {
 struct NotedDiagnosis {
     qint64 fromMs = 0;
     qint64 untilMs = 0;
+    qint64 observedMs = 0; ///< as `headline` says; without the time to start and to assess the trace
     QString headline {}; ///< the first line of the CLI's report
     QStringList problems {}; ///< one sentence for each, in the order of that report, like the next
     QStringList leads {};
+    QStringList waits {}; ///< one for each group in which clients waited
+    QStringList remarks {}; ///< see incidentRemarks()
     QByteArrayList keys {}; ///< that those name
     qsizetype currentProblems = 0; ///< the first of `problems`
     bool isAllClear = false;

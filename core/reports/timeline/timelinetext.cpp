@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/timeline/timelinetext.h"
 
+#include "assessment/assessmenttext.h"
 #include "assessment/results/sameproblem.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -87,7 +88,7 @@ QString expiryHappeningSentence(const NotedLead& noted)
         return HappeningWords::tr("%1 expired instead of being released.").arg(noted.subject);
 
     const qint64 freeMs = std::max<qint64>(noted.acquiredAgainMs - noted.atMs, 1000);
-    return HappeningWords::tr("%1 expired, and was acquired again within %2.")
+    return HappeningWords::tr("%1 expired instead of being released, and was acquired again within %2.")
         .arg(noted.subject, happeningLengthText(freeMs + 499));
 }
 
@@ -141,6 +142,50 @@ TimelineRow slowdownHappening(const NotedSlowdown& noted)
     return { HappeningWords::tr("Slowdown"), sentence, {}, CardTone::Warning };
 }
 
+struct ActionHappening {
+    const char* action;
+    const char* success; ///< the name of that outcome
+    const char* done;
+    const char* tried;
+};
+
+constexpr ActionHappening actionHappenings[] = {
+    { auditaction::forceRelease, "released", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 force-released %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to force-release %2 (%3).") },
+    { auditaction::acquire, "acquired", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 acquired %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to acquire %2 (%3).") },
+    { auditaction::release, "released", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 released %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to release %2 (%3).") },
+    { auditaction::extend, "extended", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 extended %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to extend %2 (%3).") },
+    { auditaction::restore, "restored", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 restored %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to restore %2 (%3).") },
+    { auditaction::shorten, "done", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 shortened the TTL of %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to shorten the TTL of %2 (%3).") },
+    { auditaction::addTtl, "done", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 added a TTL to %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to add a TTL to %2 (%3).") },
+    { auditaction::takeOver, "done", QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 took over %2."),
+        QT_TRANSLATE_NOOP("lockscope::Timeline", "%1 tried to take over %2 (%3).") },
+};
+
+QString actionHappeningSentence(
+    const AuditEntry& action, const QString& user, const QString& locks, const QString& outcome)
+{
+    const QString title = auditActionTitle(action.action);
+    if (action.key.isEmpty())
+        return HappeningWords::tr("%1 by %2.").arg(title, user);
+
+    // Nothing verifies an announcement, so its sentence claims no outcome.
+    for (const ActionHappening& words : actionHappenings) {
+        if (action.isAnnounced || action.action != QLatin1StringView(words.action))
+            continue;
+        const bool isDone = action.outcome == QLatin1StringView(words.success) && action.batchOutcomes.size() <= 1;
+        return isDone ? HappeningWords::tr(words.done).arg(user, locks)
+                      : HappeningWords::tr(words.tried).arg(user, locks, outcome);
+    }
+    return HappeningWords::tr("%1 by %2: %3 (%4).").arg(title, user, locks, outcome);
+}
+
 TimelineRow actionHappening(const AuditEntry& action)
 {
     const QString user = displayText(action.osUser.toUtf8(), longestHappeningName);
@@ -160,14 +205,11 @@ TimelineRow actionHappening(const AuditEntry& action)
     const QString locks
         = count > 1 ? HappeningWords::tr("%n locks, including %1", nullptr, pluralCount(count)).arg(key) : key;
     const QString outcome = outcomes.size() > 1 ? outcomes.join(u", ") : incidentOutcomeText(action);
-    const QString title = auditActionTitle(action.action);
-    const QString sentence = action.key.isEmpty()
-        ? HappeningWords::tr("%1 by %2.").arg(title, user)
-        : HappeningWords::tr("%1 by %2: %3 (%4).").arg(title, user, locks, outcome);
+    const QString sentence = actionHappeningSentence(action, user, locks, outcome);
     const QString reason = action.reason.isEmpty()
         ? QString()
         : HappeningWords::tr("Reason: “%1”").arg(displayText(action.reason.toUtf8(), longestHappeningName));
-    return { title, joinedHappenings({ sentence, reason }) };
+    return { auditActionTitle(action.action), joinedHappenings({ sentence, reason }) };
 }
 
 /// Empty for the rules whose own phrase says more.
@@ -269,8 +311,11 @@ TimelineRow happeningOf(const TimelineEntry& entry, const CardContext& context, 
         return slowdownHappening(*entry.slowdown);
     if (entry.action)
         return actionHappening(*entry.action);
-    if (entry.diagnosis)
-        return { HappeningWords::tr("Diagnosis"), entry.diagnosis->headline };
+    if (entry.diagnosis) {
+        const qint64 observedMs = entry.diagnosis->observedMs;
+        return { HappeningWords::tr("Diagnosis"), entry.diagnosis->headline,
+            observedMs > 0 ? evidenceAgeText(Milliseconds(observedMs)) : QString() };
+    }
     if (entry.note) {
         const AnswerNote& note = entry.note->note;
         return { note.title, note.sentence, {}, note.isTrouble ? CardTone::Warning : CardTone::Muted };
@@ -348,8 +393,12 @@ LockCard timelineCard(const TimelineEntry& entry, const CardContext& context, qi
     // A card capitalizes its reason, but a note may begin with a key.
     (entry.note ? card.next.text : card.reason) = row.sentence;
     if (entry.diagnosis) {
-        addDiagnosedSentences(card, HappeningWords::tr("Problem"), entry.diagnosis->problems);
-        addDiagnosedSentences(card, HappeningWords::tr("Lead"), entry.diagnosis->leads);
+        const NotedDiagnosis& result = *entry.diagnosis;
+        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.problems.mid(0, result.currentProblems));
+        addDiagnosedSentences(card, HappeningWords::tr("Lead"), result.leads);
+        addDiagnosedSentences(card, HappeningWords::tr("Waits"), result.waits);
+        addDiagnosedSentences(card, HappeningWords::tr("Earlier"), result.problems.mid(result.currentProblems));
+        addDiagnosedSentences(card, HappeningWords::tr("Note"), result.remarks);
     } else if (entry.server && !entry.isConnected() && entry.server->kind != ServerEvent::Kind::NotWatched) {
         card.next = { HappeningWords::tr("Check the server's log for that time, and whether locks expired or were lost "
                                          "while their holders still worked."),

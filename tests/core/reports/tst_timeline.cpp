@@ -203,6 +203,11 @@ private Q_SLOTS:
     void eachEventOfAShiftIsListedOnceAndSurvivesARestart();
     void theHealthyTwinHasNoEntry();
     void aStoppedJobStaysOneEntry();
+    void onlyAChangeIsASlowdown();
+    void aSingleExpiryIsPast();
+    void anEndedProblemKeepsItsProof();
+    void tracesAreOneEntryAndAFailedActionSaysSo();
+    void theDetailsOfADiagnosisHaveAllItsFindings();
     void currentEntriesComeFirstAndTheOthersByTime();
     void repetitionsAreOneEntry();
     void entriesSinceTheLastVisitAreMarked();
@@ -228,7 +233,8 @@ void TimelineTest::eachEventOfAShiftIsListedOnceAndSurvivesARestart()
         window.watch.watchFor(15min);
         const QString mismatch = happeningMismatch(window.lines(),
             { deadHost, failover, { uR"(No reply: node0 sent no reply for 6 s\. \[6 s\])"_s, 640, 640 }, slowdown,
-                leader, { u"Expired: billing:invoice-run:lock expired, and was acquired again within 1 s"_s, 208, 208 },
+                leader,
+                { u"Expired: billing:invoice-run:lock expired instead of being released, .* within 1 s"_s, 208, 208 },
                 killed });
         QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
         QVERIFY(std::ranges::all_of(window.entries(), &TimelineEntry::isNew));
@@ -273,6 +279,100 @@ void TimelineTest::aStoppedJobStaysOneEntry()
     entries.removeIf([](const TimelineEntry& entry) { return entry.isConnected(); });
     QCOMPARE(entries.size(), 1);
     QVERIFY(entries.at(0).isCurrent());
+}
+
+void TimelineTest::onlyAChangeIsASlowdown()
+{
+    for (const bool isChange : { false, true }) {
+        replay::Site site({ "key=lock:pay ttl=10s work=40ms pause=400ms retry=100ms count=2 start=10s",
+            "key=lock:pay ttl=10s work=2s pause=400ms retry=100ms start=" + QByteArray(isChange ? "70s" : "10s") });
+        TimelineWindow window(site);
+        window.watch.watchFor(150s);
+        const QStringList lines = window.lines();
+        QVERIFY2(lines.filter(u"Slowdown"_s).size() == (isChange ? 1 : 0), qPrintable(lines.join(u'\n')));
+    }
+}
+
+void TimelineTest::aSingleExpiryIsPast()
+{
+    replay::Site site(
+        { "key=lock:mail ttl=3s work=5s start=2s", "key=lock:mail ttl=3s work=300ms pause=2s start=10s" });
+    TimelineWindow window(site);
+    window.watch.traceFor(20s);
+    QCOMPARE(window.watch.window().counts().current, 1);
+
+    window.watch.watchFor(10s);
+    QCOMPARE(window.watch.window().counts().current, 0);
+    const QString text = window.lines().join(u'\n');
+    QVERIFY2(text.contains(u"Lease too short") && !text.contains(u"so far"), qPrintable(text));
+}
+
+void TimelineTest::anEndedProblemKeepsItsProof()
+{
+    MadeUpTimeline timeline;
+    timeline.addProblem("lock:export", 1, 60'000);
+    Problem& problem = timeline.report.problems.front();
+    problem.resolve(Resolution::HoldEnded, timeline.nowMs - 1000);
+
+    RecordedIncident incident;
+    incident.wasContended = true;
+    for (const bool wasProven : { true, false }) {
+        incident.isUnconfirmed = !wasProven;
+        const TimelineEntry entry { .atMs = problem.startedAtMs,
+            .endedMs = problem.endedAtMs,
+            .finding = std::make_shared<const ProblemListEntry>(ProblemListEntry { problem, incident }) };
+        QCOMPARE(timelineRow(entry, timeline.context(), timeline.nowMs).event,
+            wasProven ? u"Blocking"_s : u"Possibly blocking"_s);
+    }
+}
+
+void TimelineTest::tracesAreOneEntryAndAFailedActionSaysSo()
+{
+    MadeUpTimeline timeline;
+    for (qint64 i = 1; i <= 4; ++i) {
+        AuditEntry& action = timeline.past.actions.emplace_back();
+        action.atMs = timeline.nowMs - i * 60'000;
+        action.osUser = u"maria"_s;
+        action.action = QString::fromLatin1(auditaction::trace);
+        action.reason = QString::number(i);
+        action.batch = -i;
+    }
+    AuditEntry& refused = timeline.past.actions.last();
+    refused.action = QString::fromLatin1(auditaction::acquire);
+    refused.key = "lock:pay";
+    refused.outcome = u"taken"_s;
+    refused.reason.clear();
+
+    QCOMPARE(timeline.entries().value(0).count, 3);
+    QCOMPARE(
+        timeline.sentences().mid(1), QStringList { u"maria tried to acquire lock:pay (held by another client)."_s });
+}
+
+void TimelineTest::theDetailsOfADiagnosisHaveAllItsFindings()
+{
+    replay::Site site({ "key=lock:pay ttl=10s work=500ms pause=100ms retry=100ms count=3", "key=lock:job start=5s" });
+    replay::Window window(site);
+    window.traceFor(15s);
+
+    Incident incident { window.window(), {}, {} };
+    Problem& ended = incident.diagnosis.settled.emplace_back(
+        Problem::of(Rule::NoTtl, TraceSeverity::Warning, TraceCertainty::Probable));
+    ended.keys = { "lock:nightly" };
+    ended.resolve(Resolution::HoldEnded, shiftStartMs);
+
+    MadeUpTimeline timeline;
+    timeline.notes.addDiagnosis(incident, timeline.nowMs - 18'000, timeline.nowMs);
+    const TimelineEntry entry = timeline.entries().value(0);
+    QString text;
+    for (const LockCard card = timelineCard(entry, timeline.context(), timeline.nowMs);
+         const CardEvidence& line : card.evidence)
+        text += line.label + u'|' + line.text + u'\n';
+    QVERIFY2(text.contains(u"Waits|Waits for lock:pay"), qPrintable(text));
+    QVERIFY2(text.contains(u"Earlier|Abandoned: lock:nightly"), qPrintable(text));
+    QVERIFY2(text.contains(u"Note|lock:job has no TTL, but is too recent to judge."), qPrintable(text));
+
+    const TimelineRow row = timelineRow(entry, timeline.context(), timeline.nowMs);
+    QVERIFY2(row.sentence.contains(QString(u"Observation: " + row.duration)), qPrintable(row.sentence));
 }
 
 void TimelineTest::currentEntriesComeFirstAndTheOthersByTime()
@@ -404,8 +504,7 @@ void TimelineTest::presentationModeOmitsOperatorsAndServers()
     announced.receivedMs = action.atMs + 20;
 
     QCOMPARE(timeline.sentences().size(), 3);
-    QCOMPARE(
-        timeline.sentences().at(1), u"Force-release by maria: lock:export (released). Reason: “worker was killed”"_s);
+    QCOMPARE(timeline.sentences().at(1), u"maria force-released lock:export. Reason: “worker was killed”"_s);
     timeline.disclosure = Disclosure::Nothing;
     QCOMPARE(timeline.sentences(),
         (QStringList { u"The server has sent no reply for 10 s."_s, u"Lockscope began to watch the locks."_s }));

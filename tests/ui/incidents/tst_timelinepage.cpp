@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "card/cardview.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "support/buildpaths.h"
@@ -15,6 +16,8 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScopeGuard>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -53,6 +56,7 @@ private Q_SLOTS:
     void whatHappenedSinceTheLastVisitIsMarked();
     void aRestartAndAnActionSurviveTheWindow();
     void aDiagnosisEndsWithItsResult();
+    void aLaterProblemEndsTheMessageButNotTheResult();
     void theLineOpensFiveEntriesAndLinksToTheTimeline();
 };
 
@@ -146,9 +150,34 @@ void TimelinePageTest::aDiagnosisEndsWithItsResult()
     QVERIFY(list->isVisible() && message->isHidden());
     QCOMPARE(timelineRowText(list->currentItem()), QString(u"Diagnosis: " + headline));
     const LockCard card = live.part<QWidget>("incidentsPage")->findChild<CardView*>()->card();
-    QVERIFY(card.evidence.size() == 1 && card.evidence.first().text.startsWith(u"lock:mail – 1 of 1 hold"));
+    QCOMPARE(std::ranges::count(card.evidence, u"Lead"_s, &CardEvidence::label), 1);
+    QVERIFY(card.evidence.first().text.startsWith(u"lock:mail – 1 of 1 hold"));
     QCOMPARE(timelineRowsWith(list, u"Expired: lock:mail"_s).size(), 1);
     keepPicture(live.host->shell, u"diagnosis-entry"_s);
+}
+
+void TimelinePageTest::aLaterProblemEndsTheMessageButNotTheResult()
+{
+    LiveWindow live(cliPath());
+    live.hold("lock:export", timelineToken);
+    QVERIFY(live.settle());
+    live.action(ActionId::Diagnose)->trigger();
+    auto* flow = live.part<TraceFlow>();
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, timelinePatience);
+    flow->start(true);
+    QTRY_VERIFY_WITH_TIMEOUT(flow->report() && flow->report()->durationMs > 1000, timelinePatience);
+    flow->finishEarly();
+
+    const auto* message = live.part<MessageStrip>("diagnosisResult");
+    QTRY_VERIFY_WITH_TIMEOUT(message->isVisible(), timelinePatience);
+    const auto* trace = live.part<SessionTrace>();
+    const SteadyTime settledAt = steadyNow() + std::chrono::seconds(3);
+    QTRY_VERIFY_WITH_TIMEOUT(trace->problems().diagnosis().takenAt > settledAt, timelinePatience);
+
+    live.cli.ask({ "CONFIG", "SET", "min-replicas-to-write", "1" });
+    QTRY_COMPARE_WITH_TIMEOUT(trace->tally().problems, 1, timelinePatience);
+    QCOMPARE(trace->tracedTally().problems, 0);
+    QVERIFY(message->isHidden());
 }
 
 void TimelinePageTest::theLineOpensFiveEntriesAndLinksToTheTimeline()
