@@ -6,11 +6,24 @@
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
 #include "base/text/programtext.h"
+#include "locks/names/leadername.h"
+#include "locks/ownholds.h"
 #include "locks/status/omissiontext.h"
 #include "locks/verdict.h"
 #include "redis/connectionuri.h"
 
 namespace lockscope {
+
+namespace {
+
+/// The window shows these holds as the operator's or a leader's, so it must not also doubt them.
+bool isExplainedInWindow(const LockRecord& lock, bool isSuspect)
+{
+    const bool isRenewingLeader = !isSuspect && lock.renewals > 0 && isLeaderName(lock.key);
+    return isOwnHold(lock) || (isRenewingLeader && isWindowProgram());
+}
+
+} // namespace
 
 AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjects, const CommandTarget& server,
     bool hasDroppedEvents, const AlertMoment& moment)
@@ -35,7 +48,7 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
     locks.each([&](const SharedLock& lock) {
         const bool isSuspect = stuckScore(lock) > 0;
         if ((!isSuspect && holdAgeOf(*lock, moment.now).length < std::chrono::minutes(1)) || isPossible(*lock)
-            || subjects.contains(lock->database, lock->key))
+            || subjects.contains(lock->database, lock->key) || isExplainedInWindow(*lock, isSuspect))
             return;
         ++(isSuspect ? stuck : longHeld);
         if (!isSuspect && (!oldest || holdStartOf(*lock) < holdStartOf(*oldest)))

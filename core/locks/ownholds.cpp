@@ -40,6 +40,13 @@ void forgetOwnHold(const QByteArray& token)
     own.hasAny = !own.tokens.isEmpty();
 }
 
+QSet<QByteArray> tokensOfOwnHolds()
+{
+    OwnHoldTokens& own = ownHoldTokens();
+    const std::lock_guard guard(own.mutex);
+    return own.tokens;
+}
+
 bool isOwnHoldToken(const QByteArray& token)
 {
     OwnHoldTokens& own = ownHoldTokens();

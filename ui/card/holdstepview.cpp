@@ -78,6 +78,8 @@ void HoldStepView::showSteps(const HoldStepTable& table)
     QList<HoldStepRow> rows = table.rows;
     const QString before = rows.value(0).isBeforeTrace ? rows.takeFirst().outcome : QString();
     QStringList notes = table.notes;
+    if (table.hasTokenLetters)
+        notes.prepend(tr("Letters such as A stand for tokens."));
     if (!table.usual.isEmpty())
         notes += tr("Usual: %1").arg(table.usual);
     showStepCell(m_title, table.title, CardTone::Muted);

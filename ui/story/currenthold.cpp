@@ -13,6 +13,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
+#include "locks/ownholds.h"
 #include "locks/renewedtoken.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
@@ -267,7 +268,8 @@ void CurrentHold::refresh()
     const SharedLock shown = row ? SharedLock(*row) : isUnlisted ? m_target->hold : SharedLock();
 
     const FactSubject key { m_target->database, m_target->key, shown, true };
-    const auto make = [key, warning = warningText(shown)](const CardContext& context) {
+    const auto make = [key, warning = warningText(shown)](CardContext context) {
+        context.isOwn = key.lock && isOwnHold(*key.lock);
         LockCard card = key.lock ? lockCard(key.lock, context) : keyCard(key.database, key.key, context);
         if (!warning.isEmpty())
             card.warnings.prepend(warning);

@@ -107,6 +107,7 @@ void TraceFindingCard::showFinding(
     setField(m_keys, traceFindingKeysText(finding));
     // Holding a lock is no mistake, and neither is waiting for it.
     m_isAboutHold = finding.kind >= TraceFinding::Kind::SilentHolder && !ended;
+    m_advisesOnHolder = m_isAboutHold && finding.kind != TraceFinding::Kind::Contention;
     m_asOfMs = asOfMs;
     const bool isMistake = finding.kind < TraceFinding::Kind::SilentHolder;
     labelOf(m_culprits)->setText(isMistake ? tr("Culprit") : tr("Holder"));
@@ -177,6 +178,8 @@ void TraceFindingCard::setPageKey(const std::optional<QByteArray>& key, const QS
         m_heading->setState(m_tone, QStringLiteral("history"),
             m_asOfMs == 0 ? tr("Seen by the trace") : tr("Seen by the trace at %1").arg(wallSecondText(m_asOfMs)));
         setAccessibleName(m_heading->text());
+        if (m_advisesOnHolder)
+            setField(m_fix, {});
     }
     if (key && m_keys->text() == displayText(*key))
         setField(m_keys, {});

@@ -31,7 +31,8 @@ public:
     /// For a problem without a finding or a hold. `now` is the time of its report.
     void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
     /// A finding about the lock of the page has no buttons, because the page has them. Call it after each change.
-    /// `verdict` is that of the page's card, or empty. The finding then shows no other verdict on that lock's hold.
+    /// `verdict` is that of the page's card, or empty. The finding then shows no other verdict on that lock's hold,
+    /// and no advice that follows from one.
     void setPageKey(const std::optional<QByteArray>& key, const QString& verdict = {});
     [[nodiscard]] PageSection section() const; ///< what the card says, for an export
 
@@ -46,6 +47,7 @@ private:
 
     Tone m_tone = Tone::Info;
     bool m_isAboutHold = false; // a finding about a hold that has not ended
+    bool m_advisesOnHolder = false; // its fix follows from its verdict on that hold
     qint64 m_asOfMs = 0;
     Badge* m_heading;
     QLabel* m_evidence;

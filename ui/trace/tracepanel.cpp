@@ -246,7 +246,9 @@ QString TracePanel::ageNote() const
     if (!report || !report->isFinal || m_clients.lists.isEmpty())
         return {};
     const qint64 untilMs = m_trace.flow().reportStart().toMSecsSinceEpoch() + report->durationMs;
-    return oldClientsNote(untilMs, m_session.clock().wallNow().toMSecsSinceEpoch());
+    const QByteArray tracedKey = m_trace.flow().reportKey().value_or(QByteArray());
+    return oldClientsNote(
+        untilMs, m_session.clock().wallNow().toMSecsSinceEpoch(), adviceTarget(m_trace).hasJustDiagnosed(tracedKey));
 }
 
 QString TracePanel::originText() const

@@ -5,6 +5,7 @@
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 
 #include <QCoreApplication>
 
@@ -215,7 +216,8 @@ QString contentionNextStep(const ContentionGroup& group)
         return ContentionCauseText::tr("Find out why so much work needs that key, and split or batch the work.");
     case ContentionCause::SlowHolds:
         if (namedClientOf(group) >= 0)
-            return ContentionCauseText::tr("A longer trace can confirm that this client is slow.");
+            return textForProgram(ContentionCauseText::tr("A longer trace can confirm that this client is slow."),
+                ContentionCauseText::tr("Check whether this client is slow. The trace was too short to confirm that."));
         return ContentionCauseText::tr("Look for a code path or a dependency that is sometimes slow under the lock. To "
                                        "rule out a single worker, give each process its own client name.");
     case ContentionCause::AlwaysHeld:

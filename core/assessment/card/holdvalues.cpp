@@ -335,8 +335,8 @@ CardValue waitersValue(const HoldFacts& counted)
         value = counted.isWaiterCountExact ? CardValue { count }
                                            : CardValue { QStringLiteral("\u2265 ") + count, ValueCertainty::AtLeast };
     } else if (counted.isContended) {
-        value
-            = { CardWords::tr("probably"), ValueCertainty::Estimated, CardWords::tr("clients keep accessing the key") };
+        value = { CardWords::tr("probably at least 1"), ValueCertainty::Estimated,
+            CardWords::tr("clients keep accessing the key") };
     } else if (counted.waiters == 0) {
         value = { CardWords::tr("none seen"), ValueCertainty::AtLeast };
     }

@@ -3,6 +3,7 @@
 
 #include "base/lookup.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "locks/evidence/processname.h"
 #include "locks/evidence/unseenrelease.h"
 
@@ -91,6 +92,20 @@ constexpr bool hasRowForEachFindingKind()
     return std::size(findingKindRows) == size_t(TraceFinding::Kind::Contention) + 1;
 }
 static_assert(hasRowForEachFindingKind());
+
+/// The window shows a finding beside the lock's card, and right after a diagnosis. The fix must neither contradict the
+/// card nor advise another trace.
+QString findingFixInWindow(const TraceFinding& finding)
+{
+    if (finding.kind == TraceFinding::Kind::SilentHolder)
+        return QCoreApplication::translate("lockscope::Trace",
+            "Check whether the holder is still running before you force-release the lock, because the holder may renew "
+            "the lock infrequently.");
+    if (finding.kind == TraceFinding::Kind::Blocking && finding.severity == TraceSeverity::Info)
+        return QCoreApplication::translate("lockscope::Trace",
+            "No action is needed if the other clients are standby processes, or may skip their work.");
+    return traceKindFix(finding.kind);
+}
 
 class BlockingTreeBuilder {
 public:
@@ -234,7 +249,7 @@ QString traceFindingFix(const TraceFinding& finding)
     if (finding.isReleaseUnseen)
         return unseenReleaseFix();
     if (!finding.isDataCollision)
-        return traceKindFix(finding.kind);
+        return isWindowProgram() ? findingFixInWindow(finding) : traceKindFix(finding.kind);
     if (finding.kind != TraceFinding::Kind::LostLock)
         return dataCollisionFix();
     return QCoreApplication::translate("lockscope::Trace",

@@ -146,7 +146,7 @@ CardValue storedWaitersValue(const RecordedIncident& incident)
     if (incident.waiters > 0)
         return { incidentLowerBound(count), ValueCertainty::AtLeast };
     if (incident.wasContended)
-        return { IncidentWords::tr("probably"), ValueCertainty::Estimated };
+        return { IncidentWords::tr("probably at least 1"), ValueCertainty::Estimated };
     if (incident.waiters == 0)
         return { IncidentWords::tr("none seen"), ValueCertainty::AtLeast };
     return { IncidentWords::tr("unknown"), ValueCertainty::Unknown };

@@ -9,6 +9,7 @@
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "base/text/shortkey.h"
 #include "errors/errortext.h"
 #include "recording/historytext.h"
@@ -638,21 +639,36 @@ void ChronicleWriter::tellLaterExpiries()
     }
 }
 
+QString lockChangeSentence(const StoryEvent& event)
+{
+    const QString key = displayText(event.key);
+    const QString time = wallTimeText(event.atMs);
+    const bool isOrdinary = event.isCertain && event.other.isEmpty() && event.overlapMs <= 0;
+    if (isOrdinary && event.step == StoryStep::Found)
+        return ChronicleText::tr("%1 was already held at %2.").arg(key, time);
+    if (isOrdinary && event.step == StoryStep::Acquired)
+        return ChronicleText::tr("%1 was acquired at %2.").arg(key, time);
+    if (isOrdinary && event.step == StoryStep::Released)
+        return ChronicleText::tr("%1 was released at %2.").arg(key, time);
+    if (isOrdinary && event.step == StoryStep::Expired)
+        return ChronicleText::tr("%1 expired at %2.").arg(key, time);
+    return ChronicleText::tr("%1 changed at %2: %3.").arg(key, time, storyEventText(event));
+}
+
 void ChronicleWriter::tellLatestHold()
 {
     m_result.sentence = ChronicleText::tr("No hold was recorded in this period.");
     for (const StoryEvent& event : std::as_const(m_result.story)) {
         const bool isChange = event.step <= StoryStep::Acquired || event.step >= StoryStep::Released;
-        if (isChange && !event.key.isEmpty() && event.atMs <= (m_focusMs != 0 ? m_focusMs : m_endMs)) {
-            m_result.sentence = ChronicleText::tr("%1 at %2: %3.")
-                                    .arg(displayText(event.key), wallTimeText(event.atMs), storyEventText(event));
-        }
+        if (isChange && !event.key.isEmpty() && event.atMs <= (m_focusMs != 0 ? m_focusMs : m_endMs))
+            m_result.sentence = lockChangeSentence(event);
     }
     if (m_sources.history && !m_sources.history->intervals.empty()) {
         const auto& holds = m_sources.history->intervals;
-        m_result.sentence = ChronicleText::tr("Recorded holds: %L1. Expired: %L2.")
-                                .arg(holds.size())
-                                .arg(std::ranges::count(holds, HoldEnd::Expired, &HeldInterval::ended))
+        QString totals = ChronicleText::tr("The history has %Ln holds.", nullptr, pluralCount(std::ssize(holds)));
+        if (const auto expired = std::ranges::count(holds, HoldEnd::Expired, &HeldInterval::ended); expired > 0)
+            totals += u' ' + ChronicleText::tr("%Ln holds expired.", nullptr, pluralCount(expired));
+        m_result.sentence = totals
             + (m_focusMs != 0 && m_focusMs < m_result.story.value(0).atMs ? QString()
                                                                           : QString(u' ' + m_result.sentence));
     }

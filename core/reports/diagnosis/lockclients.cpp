@@ -247,14 +247,17 @@ LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& pro
     return clients;
 }
 
-QString oldClientsNote(qint64 untilMs, qint64 nowMs)
+QString oldClientsNote(qint64 untilMs, qint64 nowMs, bool wasJustDiagnosed)
 {
     constexpr std::chrono::minutes oldestCurrentTable { 1 };
     const Milliseconds age(nowMs - untilMs);
     if (age < oldestCurrentTable)
         return {};
-    return LockClientsText::tr("This table is %n minutes old. Click Diagnose to see the current clients.", nullptr,
-        int(std::chrono::floor<std::chrono::minutes>(age).count()));
+    const auto minutes = int(std::chrono::floor<std::chrono::minutes>(age).count());
+    if (wasJustDiagnosed)
+        return LockClientsText::tr("This table is %n minutes old.", nullptr, minutes);
+    return LockClientsText::tr(
+        "This table is %n minutes old. Click Diagnose to see the current clients.", nullptr, minutes);
 }
 
 ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer)

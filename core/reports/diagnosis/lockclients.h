@@ -64,8 +64,9 @@ struct LockClients {
 [[nodiscard]] LockClients tracedLockClients(const TraceReport& trace, const ProblemReport& problems,
     const LockSelection& locks, ClientNamer namer, std::span<const TracedCause> causes = {});
 
-/// Says how old the table of a trace that ended at `untilMs` is, and offers a new diagnosis. Empty for a recent one.
-[[nodiscard]] QString oldClientsNote(qint64 untilMs, qint64 nowMs);
+/// Says how old the table of a trace that ended at `untilMs` is, and offers a new diagnosis unless one has just been
+/// completed. Empty for a recent table.
+[[nodiscard]] QString oldClientsNote(qint64 untilMs, qint64 nowMs, bool wasJustDiagnosed);
 
 /// The holders that tokens name during a period of the chart. It has no rows if they name nobody.
 [[nodiscard]] ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer);

@@ -132,7 +132,7 @@ QList<AlikeAccesses> groupedAccesses(const QList<KeyAccess>& accesses)
     return groups;
 }
 
-QString alikeClientsText(const QList<KeyAccess>& members, bool statesAge)
+QString alikeClientsText(const QList<KeyAccess>& members, bool statesAge, qsizetype mostNames = mostSummarizedClients)
 {
     QStringList names;
     std::optional<qint64> youngestMs;
@@ -144,9 +144,11 @@ QString alikeClientsText(const QList<KeyAccess>& members, bool statesAge)
     }
     names.removeDuplicates();
 
-    QString text = factsWithCommas(names.mid(0, mostSummarizedClients));
-    if (names.size() > mostSummarizedClients)
-        text = FactWords::tr("%1 and %2 more").arg(text, QString::number(names.size() - mostSummarizedClients));
+    // "and 1 more" is no shorter than a second name.
+    const qsizetype shown = names.size() <= mostSummarizedClients ? names.size() : mostNames;
+    QString text = factsWithCommas(names.mid(0, shown));
+    if (names.size() > shown)
+        text = FactWords::tr("%1 and %2 more").arg(text, QString::number(names.size() - shown));
     if (!youngestMs || !statesAge)
         return text;
     return (members.size() == 1 ? FactWords::tr("%1 (connected %2 ago)") : FactWords::tr("%1 (last connected %2 ago)"))
@@ -259,7 +261,7 @@ QList<QStringList> clientsFactsTable(const FactSheet& sheet, const KeyActivity& 
     QStringList otherCommands;
     for (const QList<AlikeAccesses> groups = groupedAccesses(accesses); const AlikeAccesses& group : groups) {
         if (table.size() <= mostSummarizedCommands)
-            table.append(QStringList { alikeClientsText(group.members, true), alikeCommandText(group) });
+            table.append(QStringList { alikeClientsText(group.members, false, 1), alikeCommandText(group) });
         else
             otherCommands += group.command;
     }

@@ -241,7 +241,8 @@ HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
               .arg(wallSecondText(excerpt->sinceMs)),
         .notes = holdStepNotes(*excerpt),
         .usual = usualHoldText(sheet->activity->holds->usual),
-        .showsMistake = std::ranges::any_of(excerpt->steps, &HoldStep::isMistake) };
+        .showsMistake = std::ranges::any_of(excerpt->steps, &HoldStep::isMistake),
+        .hasTokenLetters = std::ranges::any_of(excerpt->steps, [](const HoldStep& step) { return step.token != 0; }) };
     if (excerpt->wait.refusals > 0)
         table.rows += holderWaitRow(*excerpt);
     for (const HoldStep& step : excerpt->steps)

@@ -28,6 +28,7 @@ struct HoldStepTable {
     QStringList notes {}; ///< sentences
     QString usual {}; ///< `SET NX, then DEL after 1.0 s (4 of 7 holds)`; may be empty
     bool showsMistake = false; ///< one of the steps has led to a finding
+    bool hasTokenLetters = false; ///< a command ends with the letter that stands for its token
 
     friend bool operator==(const HoldStepTable&, const HoldStepTable&) = default;
 };

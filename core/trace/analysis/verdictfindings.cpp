@@ -9,6 +9,7 @@
 #include "assessment/tracedgroupfacts.h"
 #include "assessment/unconfirmedblocking.h"
 #include "families/model/ownerhints.h"
+#include "locks/ownholds.h"
 #include "trace/analysis/findingtext.h"
 
 #include <algorithm>
@@ -147,9 +148,30 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
     return finding;
 }
 
+bool isHeldByOperator(const TracedLock& lock)
+{
+    const QSet<QByteArray> tokens = tokensOfOwnHolds();
+    const auto isHolder = [&lock](const QByteArray& token) { return lock.tokenIds.contains(traceTokenId(token)); };
+    return lock.tokenIds.size() == 1 && std::any_of(tokens.cbegin(), tokens.cend(), isHolder);
+}
+
+/// The operator holds the lock in order to make its clients wait.
+std::optional<TraceFinding> operatorsHoldFinding(const TracedLock& lock)
+{
+    if (!rules::isTracedContention(lock))
+        return {};
+    TraceFinding finding;
+    finding.evidence
+        = TraceFindingText::tr("You hold %1, and other clients have tried to acquire it.").arg(tracedKeyText(lock));
+    finding.fix = TraceFindingText::tr("Release the lock when the other clients may continue.");
+    return finding;
+}
+
 std::optional<TraceFinding> findingOfHold(const TracedLockSummary& summary,
     const std::vector<const TracedLockSummary*>& silent, const TracedGroupFacts& groups)
 {
+    if (isHeldByOperator(summary.lock))
+        return operatorsHoldFinding(summary.lock);
     // No hold is at fault, and a rule reports the failing scripts.
     if (summary.lock.holdsData && summary.lock.wrongTypeCalls >= threshold::failingSamples)
         return {};
@@ -183,7 +205,7 @@ QList<TraceFinding> verdictFindings(
     // Contended locks whose holder is silent and unidentified, up to the number that a report can show.
     std::vector<const TracedLockSummary*> silent;
     for (const TracedLockSummary& summary : locks) {
-        if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty()
+        if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty() && !isHeldByOperator(summary.lock)
             && rules::hasTracedWaiters(summary.lock) && hasSilentHolder(summary, judgeTraceLock(summary, groups)))
             silent.push_back(&summary);
     }

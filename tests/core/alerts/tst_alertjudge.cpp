@@ -1980,6 +1980,15 @@ void TestAlertJudge::anOwnHoldRaisesNoAlert()
     const std::pair own = isNoticed();
     forgetOwnHold(token);
     QCOMPARE(own, std::pair(false, false));
+
+    ToldWatch watch;
+    watch.change(watch.lock("lock:settlement", token));
+    QVERIFY(watch.wait(2min).isEmpty());
+    QCOMPARE(watch.judge().remarks(watch.moment()).lines.size(), 1);
+    noteOwnHold(token);
+    const QStringList remarks = watch.judge().remarks(watch.moment()).lines;
+    forgetOwnHold(token);
+    QCOMPARE(remarks, QStringList());
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

@@ -140,7 +140,9 @@ void LockChronicleTest::aHealthyLockHasNoFix()
 {
     const LockHistory history = historyOfJob(3);
     const LockChronicle chronicle = lockChronicle(sourcesOf(history));
-    QVERIFY2(chronicle.sentence.endsWith(u"released.") && chronicle.fix.isEmpty(), qPrintable(chronicle.sentence));
+    QVERIFY2(
+        chronicle.sentence.startsWith(u"The history has 3 holds. lock:job was released at ") && chronicle.fix.isEmpty(),
+        qPrintable(chronicle.sentence));
     QCOMPARE(chronicle.urgency, Urgency::None);
     QVERIFY(lockChronicle({}).lanes.isEmpty());
 }

@@ -2,6 +2,7 @@
 #include "assessment/advice/contentioncause.h"
 #include "assessment/traceproblems.h"
 #include "base/text/bytetext.h"
+#include "locks/ownholds.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -260,6 +261,7 @@ private Q_SLOTS:
     void distinctTokensCountOnAPool();
     void lockscopeIsNoClientOfAnothersHold();
     void lockscopeIsAClientOfWhatItAcquires();
+    void anOwnHoldIsNeverStuck();
 };
 
 void ContentionTest::waitsAreMeasuredWhateverTheCommands_data()
@@ -1086,6 +1088,23 @@ void ContentionTest::lockscopeIsAClientOfWhatItAcquires()
         return client.who.name == "lockscope-operations" && client.figures.holds == 1;
     };
     QCOMPARE(std::ranges::count_if(group.clients, isOwn), 1);
+}
+
+void ContentionTest::anOwnHoldIsNeverStuck()
+{
+    const QByteArray token = Contended::token(1);
+    Contended capture;
+    capture.acquire(Contended::client(1), contendedKey, token);
+    for (int step = 0; step < 180; ++step, capture.wait(500))
+        capture.setNx(Contended::client(2), contendedKey, Contended::token(2));
+    QCOMPARE(capture.findings(TraceFinding::Kind::SilentHolder).size(), 1); // as in another process
+
+    noteOwnHold(token);
+    const QList<TraceFinding> findings = capture.report().findings;
+    forgetOwnHold(token);
+    QCOMPARE(findings.size(), 1);
+    QCOMPARE(findings.first().severity, TraceSeverity::Info);
+    QVERIFY2(findings.first().evidence.startsWith(u"You hold lock:stock"), qPrintable(findings.first().evidence));
 }
 
 QTEST_GUILESS_MAIN(ContentionTest)

@@ -385,7 +385,8 @@ void WindowCardTest::aTracedProblemShowsItsSteps()
     };
     live.action(ActionId::ShowIncidents)->trigger();
     QTRY_VERIFY2_WITH_TIMEOUT(steps().contains(u"had no effect"), qPrintable(visibleText(tab)), patience);
-    for (const QString& cell : { u"SET NX A"_s, u"SET NX B"_s, u"expired"_s, u"EVAL A"_s, u"Usual: "_s })
+    for (const QString& cell :
+        { u"SET NX A"_s, u"SET NX B"_s, u"expired"_s, u"EVAL A"_s, u"Usual: "_s, u"stand for tokens"_s })
         QVERIFY2(steps().contains(cell), qPrintable(steps()));
     QVERIFY2(!steps().contains(u"zebra") && !steps().contains(u"TTL"), qPrintable(steps()));
     keepCardPictures(live.host->shell, u"card-steps"_s);

@@ -189,7 +189,7 @@ void PageSubjectsTest::previousChangeTakesTheSubjectOfItsPage()
 {
     QVERIFY(hold({ "walrus", "zebra" }));
     openPage(ActionId::ShowHistory, true);
-    QTRY_VERIFY_WITH_TIMEOUT(visibleText(tab()).contains(u"Recorded holds: 1"), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(tab()).contains(u"The history has 1 hold"), releasePatience);
 
     m_live->action(ActionId::PreviousChange)->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(tab().pages().current() == ActionId::FocusTable, releasePatience);

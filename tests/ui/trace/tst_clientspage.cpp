@@ -577,9 +577,10 @@ void ClientsPageTest::anExportSaysWhatThePageSays()
 
 void ClientsPageTest::anOldTableIsDated()
 {
-    QCOMPARE(oldClientsNote(1'000'000, 1'030'000), QString());
-    const QString note = oldClientsNote(1'000'000, 1'370'000);
+    QCOMPARE(oldClientsNote(1'000'000, 1'030'000, false), QString());
+    const QString note = oldClientsNote(1'000'000, 1'370'000, false);
     QVERIFY2(note.contains(u"6 minutes old") && note.contains(u"Diagnose"), qPrintable(note));
+    QCOMPARE(oldClientsNote(1'000'000, 1'130'000, true), u"This table is 2 minutes old."_s);
 }
 
 void ClientsPageTest::aHolderIsNoCulpritAndHasOneVerdict()
@@ -600,6 +601,16 @@ void ClientsPageTest::aHolderIsNoCulpritAndHasOneVerdict()
 
     card.setPageKey("leader"_ba, u"Blocking"_s);
     QCOMPARE(card.section().heading, u"Seen by the trace"_s);
+
+    finding.kind = TraceFinding::Kind::SilentHolder;
+    QVERIFY(!traceFindingFix(finding).contains(u"longer trace"));
+    finding.kind = TraceFinding::Kind::Blocking;
+    finding.fix = traceFindingFix(finding);
+    QVERIFY2(finding.fix.startsWith(u"No action is needed"), qPrintable(finding.fix));
+    card.showFinding(finding, report, nullptr, 0);
+    QVERIFY(visibleText(card).contains(finding.fix));
+    card.setPageKey("leader"_ba, u"Held"_s);
+    QVERIFY(!visibleText(card).contains(finding.fix) && card.section().lines.filter(finding.fix).isEmpty());
 
     finding.kind = TraceFinding::Kind::ForeignRelease;
     card.showFinding(finding, report, nullptr, 0);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "card/facttable.h"
 #include "common/lockactionbar.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
@@ -505,6 +506,11 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
 
     // The key's clients remain a fact, in a table that dates them.
     QTRY_VERIFY_WITH_TIMEOUT(allText(*ui.window.details()).contains(u"traced until"), tracePatience);
+    for (const auto tables = ui.window.details()->findChildren<FactTable*>(); FactTable * table : tables) {
+        QVERIFY2(!visibleText(*table).contains(u"connected"), "the age of a connection would make the rows wrap");
+        if (visibleText(*table).contains(u"traced until"))
+            table->hide();
+    }
     static const QRegularExpression datedLine(QStringLiteral(R"(.*(traced until|\(connected ).*)"));
     for (QString text : { allText(*ui.window.details()), ui.note() }) {
         text.remove(datedLine);
