@@ -47,14 +47,12 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
     co_await m_daemonRun.observe();
     ScheduleVerdict(*this, m_exclusion).judgeFirstAttempt();
     checkLease();
-    const MissableSchedule crash = [this] { return crashBeforeTtl(); };
     if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
-        co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, crash);
+        co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, [this] { return crashBeforeTtl(); });
     positions = co_await runSchedule(positions, !suspects.isEmpty());
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
-        const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
-        if (!isPrivate) {
+        if (!co_await m_exclusion.isDecidedByPrivateServer()) {
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
             co_return positions;
         }
@@ -79,7 +77,7 @@ Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions,
     if (!isConfirmation)
         positions = co_await schedule.findPositions();
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
-    positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes);
+    positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes + schedule.lapses());
     noteUnseenWrites();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
@@ -109,9 +107,11 @@ void KeyExamination::noteUnseenWrites()
     if (!longestHold().isReleased())
         m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
     else if (m_work.isUnprotected())
-        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work is printed after the release"),
-            StressText::tr("The lock may not cover the work, because the program releases it before that line."),
-            StressText::tr("Wait for the work before the release, or match a line that is printed during the hold."));
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work is printed outside the hold"),
+            StressText::tr("The lock may not cover the work, because the program acquires it after that line, or "
+                           "releases it before that line."),
+            StressText::tr(
+                "Do all of the work during the hold, or match a line that is printed only during the hold."));
 }
 
 bool KeyExamination::showsProtectedWork() const
@@ -158,23 +158,16 @@ void KeyExamination::checkLease()
     bool hasExpired = false;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const SnapshotKey* const held = steps[i].stateAfter(m_key);
-        const ProgramStep* const next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
-        if (!held || (!next && !run.left.contains(m_key)))
+        lacksTtl = lacksTtl || (held && held->ttlMs < 0 && m_hold.token().ttlMs >= 0);
+        if (!held || held->ttlMs < 0)
             continue;
 
-        const KeySnapshot written { { *held }, steps[i].after.requestedAt, steps[i].after.receivedAt };
-        const LockHarm change = written.harmIn(next ? next->before : run.left[m_key]);
+        const ProgramStep* const next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
+        const SteadyTime until = next ? next->sentAt() : run.endedAt;
+        const bool mayHaveExpired = until >= steps[i].after.requestedAt + Milliseconds(held->ttlMs - 1);
         const bool isUsedLater = next && !next->stateBefore(m_key) && next->shape != m_hold.attemptShape();
-        const SteadyTime expiry = written.receivedAt + Milliseconds(held->ttlMs);
-        lacksTtl = lacksTtl || (held->ttlMs < 0 && m_hold.token().ttlMs >= 0);
-        if (change == LockHarm::Unknown)
-            hasExpired
-                = hasExpired || isUsedLater || m_work.appearsIn(run, expiry, next ? next->sentAt() : run.endedAt);
-        else if (change != LockHarm::None)
-            m_checks.block(ProgramCheck::LateRelease,
-                StressText::tr("A command that does not name %1 as its key changed that lock, so the lab cannot test "
-                               "the command. Pass the lock to each script in KEYS.")
-                    .arg(m_checks.keyText()));
+        const SteadyTime expiry = steps[i].after.receivedAt + Milliseconds(held->ttlMs);
+        hasExpired = hasExpired || (mayHaveExpired && (isUsedLater || m_work.appearsIn(run, expiry, until)));
     }
 
     if (lacksTtl)
@@ -194,9 +187,7 @@ void KeyExamination::checkLease()
 Task<QString> KeyExamination::crashBeforeTtl()
 {
     ProgramRun crashed(m_context, m_plan);
-    const ProgramRun::StepTest acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
-    const bool isHeld = co_await crashed.finish(acquires);
-    if (!isHeld)
+    if (!co_await crashed.finish([this](const ProgramStep& step) { return step.acquires(m_key); }))
         co_return missedRunText(crashed.trace(), m_context.secrets);
 
     const SnapshotKey left = *crashed.step().stateAfter(m_key);
@@ -208,14 +199,11 @@ Task<QString> KeyExamination::crashBeforeTtl()
     if (isAged)
         co_await m_context.sandbox.changeValues(m_key, age);
 
-    const ProgramRun::StepTest meetsLock = [this](const ProgramStep& step) { return step.names(m_key); };
-    const bool isReached = co_await successor.runUpTo(meetsLock);
-    if (!isReached)
+    if (!co_await successor.runUpTo([this](const ProgramStep& step) { return step.names(m_key); }))
         co_return missedRunText(successor.trace(), m_context.secrets);
     if (m_hold.ttl() && (!m_plan.isSynchronous || m_exclusion.refusal()->hasWaited))
         successor.continueUntil(steadyNow() + std::min(timeToProveSkipping(*m_hold.ttl()), m_context.budget.takeover));
-    const ProgramRun::StepTest changesLock = [this](const ProgramStep& step) { return step.changes(m_key); };
-    co_await successor.finish(changesLock);
+    co_await successor.finish([this](const ProgramStep& step) { return step.changes(m_key); });
     judgeCrash(crashed.step(), successor.trace(), isAged);
     co_return QString();
 }
@@ -272,10 +260,7 @@ Task<> KeyExamination::checkOutages()
         if (holds > 0 && !ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, holds))
             continue;
 
-        bool areOthersFree = true;
-        if (m_context.otherServers.areSeen())
-            areOthersFree = co_await m_exclusion.stillWorks();
-        if (!areOthersFree) {
+        if (m_context.otherServers.areSeen() && !co_await m_exclusion.stillWorks()) {
             m_context.otherServers.setMayHaveQuorum(m_key.name, true);
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
             co_return;
@@ -296,26 +281,16 @@ Task<QString> KeyExamination::checkOutage(StepProxy::Failure failure, int earlie
     const ProgramRun::StepTest acquires = [&](const ProgramStep& step) {
         return !step.isQueued && step.shape == shape && run.trace().acquisitionsOf(m_key).size() >= earlierHolds;
     };
-    bool hasStep = co_await run.runUpTo(acquires);
-    if (!hasStep)
+    if (!co_await run.runUpTo(acquires))
         co_return missedRunText(run.trace(), m_context.secrets);
 
     const ProgramStep attempt = run.step();
-    const ProgramSteps scheduled = m_context.first.steps + longestRun().steps + m_exclusion.rival().steps;
-    const auto verbOf = [this](const ProgramStep& step) { return step.verbOn(m_key); };
-    const auto verbs = mapTo<QSet<QByteArray>>(scheduled, verbOf);
-    while (hasStep) {
+    while (co_await run.next()) {
         const ProgramStep& step = run.step();
-        if (step.mayWrite(m_key) && !step.isQueued && !verbs.contains(verbOf(step)) && step.shape != shape)
-            m_checks.block(ProgramCheck::RefusedAttempt,
-                untestedWriteText(m_checks, step) + u' '
-                    + StressText::tr("The program sends it only after an error, when another run may hold %1.")
-                          .arg(m_checks.keyText()));
         if (!step.isQueued && (step.names(m_key) || step.name() == "PING"))
             run.fail(failure);
         else
             co_await run.pass();
-        hasStep = co_await run.next();
     }
     hasWorked = judgeOutage(failure, earlierHolds, attempt, run.trace());
     co_return QString();

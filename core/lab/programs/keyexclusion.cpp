@@ -25,11 +25,7 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
     ProgramRun rival(m_context, m_plan);
     bool isPlaced = false;
     bool hasMetLock = false;
-    for (;;) {
-        const bool hasStep = co_await rival.next();
-        if (!hasStep)
-            break;
-
+    while (co_await rival.next()) {
         const QList<SnapshotKey> due = placements.take(rival.step().shape);
         for (const SnapshotKey& held : due) {
             hasMetLock = hasMetLock || !isBrokerMutex(ProgramKey { held.database, held.name });
@@ -111,7 +107,11 @@ Task<> KeyExclusion::checkExclusion()
     }
 
     // A marker, or the lock of another job, rightly lets the work go on.
-    if (!isAbsent && m_isLock && m_work.belongsToKey() && (m_hold.isReleased() || hasLockName(m_key)))
+    const bool printsLikeWork = std::ranges::any_of(m_rival.lines, &ProgramLine::matchesWork);
+    const bool repeatsWrites
+        = m_refusal->repeatsWrites && !m_refusal->hasTakenOver && (printsLikeWork || !m_refusal->hasSkippedWork());
+    if ((!isAbsent || repeatsWrites) && m_isLock && m_work.belongsToKey()
+        && (m_hold.isReleased() || hasLockName(m_key)))
         noteRepeatedWork();
 }
 
@@ -152,8 +152,7 @@ Task<bool> KeyExclusion::isDecidedByPrivateServer()
     if (!m_stopsWork && !m_refusal->hasSkippedWork())
         co_return !m_refusal->repeatsWrites;
 
-    const bool areFree = co_await stillWorks();
-    if (!areFree)
+    if (!co_await stillWorks())
         co_return false;
 
     const ProgramTrace trace = co_await runAgainst(Placements());

@@ -14,6 +14,8 @@ namespace {
 
 /// The other holder has the model's TTL if that is longer, because a renewal may depend on the TTL that it finds.
 constexpr Milliseconds shortestOtherTtl { 5000 };
+/// What is left of a lock that is about to expire. It has to outlast a command on a busy machine.
+constexpr Milliseconds waningTtl { 2000 };
 /// How much later than its model a run may act on what it has read.
 constexpr Milliseconds delayedReadMargin { 1500 };
 /// A run that has sent one command to the other holder this often only repeats itself.
@@ -45,26 +47,26 @@ Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& ke
 
 Task<SchedulePositions> KeySchedule::findPositions()
 {
-    QList<ProgramTrace> models(1, m_context.second);
-    models += m_context.first;
-    if (m_context.daemonRuns.contains(m_key))
-        models += longestRun();
-    const QList<LockStart> starts = m_exclusion.otherHolder().startsFor(m_exclusion.rival());
-    for (const LockStart start : starts) {
-        const MissableSchedule schedule = [this, start, &models] { return offer(start, models); };
-        co_await repeatMissedRuns(*this, ProgramCheck::Exclusion, schedule);
-    }
+    for (const ProgramTrace& trace : { m_context.second, m_context.first, longestRun() })
+        addModel(trace);
+    m_context.scheduledWrites[m_key].insert(m_exclusion.rival().writesOn(m_key));
+    const SchedulePositions usual = schedulePositionsOf(m_models, m_key);
+    for (const QList<LockStart> starts = m_exclusion.otherHolder().startsFor(m_exclusion.rival());
+         const LockStart start : starts)
+        co_await repeatMissedRuns(*this, ProgramCheck::Exclusion, [this, start] { return offer(start); });
+    co_await offerDecays(usual);
 
     SchedulePositions positions;
-    auto canPass = containsBy(models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
-    const SchedulePositions all = schedulePositionsOf(models, m_key);
+    auto canPass = containsBy(m_models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
+    const SchedulePositions all = schedulePositionsOf(m_models, m_key);
     for (const SchedulePosition& position : all) {
         const SnapshotKey* const held = position.step().stateBefore(m_key);
         const bool isPermanent = position.role != CommandRole::Attempt && held && held->ttlMs < 0;
         const bool isFirstAttempt = position.model.start == LockStart::Free && position.earlierHolds == 0
             && position.repeats == 0 && position.step().shape == m_hold.attemptShape();
         const bool completesAcquisition = isPermanent && m_hold.ttl() && position.role != CommandRole::Release;
-        if (isFirstAttempt || completesAcquisition)
+        const bool isRepair = position.role == CommandRole::Attempt && position.step().setsFirstTtl(m_key);
+        if (isFirstAttempt || completesAcquisition || (isRepair && m_hold.ttl()))
             continue;
 
         if (isPermanent && !canPass.has_value())
@@ -78,33 +80,74 @@ Task<SchedulePositions> KeySchedule::findPositions()
     co_return positions;
 }
 
-Task<QString> KeySchedule::offer(LockStart start, QList<ProgramTrace>& models)
+void KeySchedule::addModel(const ProgramTrace& trace)
+{
+    m_models += trace;
+    m_context.scheduledWrites[m_key].insert(trace.writesOn(m_key));
+}
+
+Task<QString> KeySchedule::offer(LockStart start)
 {
     ProgramRun run(m_context, m_plan);
-    const bool hasBegun = co_await begin(run, start);
-    if (!hasBegun)
+    if (!co_await begin(run, start))
         co_return missedRunText(run.trace(), m_context.secrets);
+    if (start != LockStart::Freed)
+        co_await run.pass();
 
     const ProgramStep attempt = run.step();
     co_await run.finish();
     ProgramTrace trace = run.trace();
     trace.start = start;
-    if (takesOver(trace))
-        models += trace;
-    else if (const WorkSighting work = m_work.afterRefusal(trace, attempt);
-             m_exclusion.stopsWork() && work.lacksExcuse())
+
+    const QByteArrayList writes = trace.writesOn(m_key).keys();
+    const auto isNew = [this](const QByteArray& call) { return !m_context.scheduledWrites[m_key].contains(call); };
+    const bool renews = std::ranges::any_of(schedulePositionsOf({ trace }, m_key), &SchedulePosition::meetsWaningLock);
+    if (takesOver(trace) || renews || std::ranges::any_of(writes, isNew))
+        addModel(trace);
+    if (const WorkSighting work = m_work.afterRefusal(trace, attempt);
+        !takesOver(trace) && m_exclusion.stopsWork() && work.lacksExcuse())
         m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, work);
     co_return QString();
+}
+
+// A holder's code for a waning lock, an expired lock or an error runs neither undisturbed nor beside a successor.
+Task<> KeySchedule::offerDecays(SchedulePositions usual)
+{
+    SchedulePositions decays;
+    for (SchedulePosition& position : usual) {
+        const ProgramStep& step = position.step();
+        const SnapshotKey* const held = step.stateBefore(m_key);
+        const bool hasTtl = held && held->ttlMs >= 0;
+        const auto offerIf = [&](bool isRelevant, LockStart state) {
+            position.decay = state;
+            if (isRelevant && position.role != CommandRole::Attempt)
+                decays += position;
+        };
+        offerIf(hasTtl && step.mayReadTtl, LockStart::Waning);
+        offerIf(hasTtl && position.role != CommandRole::Release && step.name() != "WATCH", LockStart::Lost);
+        offerIf(position.isRequired && step.mayCompare, LockStart::Failing);
+    }
+
+    QList<ScheduleOutcome> outcomes = co_await run(decays);
+    for (ScheduleOutcome& outcome : outcomes) {
+        outcome.trace.start = *outcome.position.decay;
+        outcome.trace.decayedAt = outcome.met;
+        addModel(outcome.trace);
+        const auto hasLock = [this](const ProgramStep& step) { return step.stateAfter(m_key) != nullptr; };
+        if (outcome.metStep().readsValue() && std::ranges::none_of(outcome.trace.steps.mid(outcome.met), hasLock))
+            m_lapses += outcome;
+    }
 }
 
 // Only a write that the refused run did not make is due to the start. A repaired TTL or an expiry is no takeover.
 bool KeySchedule::takesOver(const ProgramTrace& trace) const
 {
+    const bool isByTtl = trace.start == LockStart::Expiring || trace.start == LockStart::Endless;
     return std::ranges::any_of(trace.stepsOn(m_key), [&](const ProgramStep& step) {
         const auto isAlike
             = [&step](const ProgramStep& other) { return other.shape == step.shape && other.hasWritten(); };
         const bool replaces = step.harms(m_key) && step.harmToHolder(m_key) != LockHarm::TtlChanged;
-        const bool takes = trace.start == LockStart::Expiring ? replaces : step.hasWritten();
+        const bool takes = isByTtl ? replaces : step.hasWritten();
         return takes && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
     });
 }
@@ -142,7 +185,8 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
         }
 
         // A read, or a write that has met the other holder elsewhere, need not recur. One miss may be an accident.
-        const bool isAffordable = position.earlierHolds <= 2 || m_context.runs < m_context.budget.runs / 2;
+        const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
+        const bool isAffordable = isEssential || m_context.runs < m_context.budget.runs / 2;
         for (int tries = 0, met = int(outcomes.size()); isAffordable && outcomes.size() == met && tries < 2; ++tries)
             co_await schedule();
     }
@@ -151,9 +195,8 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
 
 Task<bool> KeySchedule::begin(ProgramRun& run, LockStart start)
 {
-    constexpr qint64 shortestRestMs = 2000;
     co_await run.start();
-    if (start == LockStart::Free)
+    if (start == LockStart::Free || start == LockStart::Waning || start == LockStart::Lost)
         co_return true;
     if (start == LockStart::Stale)
         co_await m_exclusion.otherHolder().placeStale(m_twin.heldState(), false);
@@ -161,20 +204,29 @@ Task<bool> KeySchedule::begin(ProgramRun& run, LockStart start)
     const ProgramRun::StepTest meetsLock = [this, start](const ProgramStep& step) {
         return start == LockStart::Freed ? step.shape == m_hold.attemptShape() : step.names(m_key) && !step.isQueued;
     };
-    const bool isReached = co_await run.runUpTo(meetsLock);
-    if (!isReached)
+    if (!co_await run.runUpTo(meetsLock))
         co_return false;
 
-    SnapshotKey lock = m_twin.heldState();
-    lock.ttlMs = m_twin.token().ttlMs < 0 ? -1 : std::max(lock.ttlMs / 10, shortestRestMs);
-    if (start == LockStart::Expiring)
-        co_await m_context.sandbox.restore(lock);
-    if (start == LockStart::Freed)
+    if (start == LockStart::Freed) {
         co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl);
-    co_await run.pass();
-    if (start == LockStart::Freed)
+        co_await run.pass();
         co_await m_context.sandbox.remove(m_key);
+    } else if (start != LockStart::Stale) {
+        SnapshotKey lock = m_twin.heldState();
+        lock.ttlMs = start == LockStart::Endless ? -1 : waningTtl.count();
+        co_await m_context.sandbox.restore(lock);
+    }
     co_return true;
+}
+
+Task<> KeySchedule::decay(ProgramRun& run, LockStart state)
+{
+    if (state == LockStart::Failing)
+        run.fail(StepProxy::Failure::ErrorReply);
+    else if (state == LockStart::Waning)
+        co_await m_context.sandbox.expire(m_key, waningTtl);
+    else
+        co_await m_context.sandbox.skipTime();
 }
 
 // The user's duration must not end the run before the position, and a signal must come while the run has the lock.
@@ -184,9 +236,10 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
     const Milliseconds timeToReach = timeToProveSkipping(position.step().sentAt() - start);
     if (position.followsSignal())
         run.endWithSignal(timeToReach + programlimits::shutdown);
-    const bool hasBegun = co_await begin(run, position.model.start);
-    if (!hasBegun)
+    if (!co_await (position.origin ? runUpTo(run, *position.origin) : begin(run, position.model.start)))
         co_return false;
+    if (position.origin)
+        co_await decay(run, position.model.start);
 
     const ProgramTrace& trace = run.trace();
     const auto isAlike = [&](const ProgramStep& step) {
@@ -207,18 +260,16 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
         }
         return !step.isQueued && isAlike(step) && repeats == position.repeats;
     };
-    const bool isReached = co_await run.runUpTo(isDue);
-    co_return isReached;
+    co_return co_await run.runUpTo(isDue);
 }
 
 Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes)
 {
     ProgramRun run(m_context, m_plan);
-    const bool isReached = co_await runUpTo(run, position);
-    if (!isReached)
+    if (!co_await runUpTo(run, position))
         co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
     if (position.role != CommandRole::Attempt)
-        co_await m_context.sandbox.skipTime();
+        co_await decay(run, position.decay.value_or(LockStart::Lost));
 
     ScheduleOutcome outcome;
     outcome.position = position;
@@ -226,11 +277,17 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     const bool isObserved = co_await follow(run, outcome);
     outcome.trace = run.trace();
 
+    // The lab cannot repeat such a run up to a later command, so any new write in it stays untested.
+    if (position.decay == LockStart::Failing)
+        co_return QString();
+
     // A script that the server does not know yet is sent again.
     while (outcome.met < outcome.trace.steps.size() && !outcome.metStep().names(m_key))
         ++outcome.met;
     if (!isObserved || outcome.met == outcome.trace.steps.size())
         co_return StressText::tr("The command did not run while the other holder had the lock.");
+
+    m_context.scheduledWrites[m_key].insert(outcome.trace.writesOn(m_key, outcome.metStep().sentAt()));
     outcomes.append(outcome);
     co_return QString();
 }
@@ -240,7 +297,10 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
     const SchedulePosition& position = outcome.position;
     const bool isAttempt = position.role == CommandRole::Attempt;
     const SnapshotKey* const usual = isAttempt ? nullptr : position.step().stateBefore(m_key);
-    co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl, usual);
+    const Milliseconds ttl = position.meetsWaningLock ? waningTtl : shortestOtherTtl;
+    const auto meeting = position.meetsWaningLock ? OtherHolder::Meeting::Waning : OtherHolder::Meeting::Schedule;
+    if (!position.decay)
+        co_await m_exclusion.otherHolder().place(meeting, ttl, usual);
 
     // A later hold may wait, give up, and work anyway. If the first hold outwaits the lab too, the report says so.
     const bool isWorthWaiting = m_plan.hasWork && (m_exclusion.rival().hasFinished() || m_plan.duration);
@@ -250,16 +310,25 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
     run.continueUntil(end);
     if (!position.model.exitCode && !(isAttempt && mayGiveUp && m_plan.hasTrigger))
         run.endBy(end);
+    if (position.decay) {
+        co_await run.finish();
+        co_return true;
+    }
 
     QHash<QByteArray, int> sent;
     bool hasAttempted = isAttempt;
-    for (bool hasStep = true; hasStep;) {
+    while (co_await run.next()) {
+        // A former holder's next attempt may rightly replace a waning lock.
         const ProgramStep& step = run.step();
+        hasAttempted = hasAttempted || step.shape == m_hold.attemptShape();
+        if (position.meetsWaningLock && hasAttempted && !isAttempt && run.trace().steps.size() > outcome.met)
+            break;
+
         const bool isOnKey = step.names(m_key) && !step.isQueued && !step.isBlocking();
         if (isOnKey && !outcome.harm) {
             const KeySnapshot held = co_await m_context.sandbox.read(m_key);
-            if (held.keys.isEmpty() || held.longestTtl().value_or(Milliseconds::max()) < shortestOtherTtl / 2)
-                co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl, usual);
+            if (held.keys.isEmpty() || held.longestTtl().value_or(Milliseconds::max()) < ttl / 2)
+                co_await m_exclusion.otherHolder().place(meeting, ttl, usual);
         }
         co_await run.pass();
         if (isOnKey && !outcome.harm && (step.reply().isEmpty() || step.harmToHolder(m_key) == LockHarm::Unknown))
@@ -268,14 +337,11 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
             outcome.harm = run.trace().steps.size() - 1;
 
         // What follows the harm matters only if it shows whether an attempt took the lock for its own.
-        hasAttempted = hasAttempted || step.shape == m_hold.attemptShape();
         outcome.isWaiting = isOnKey && hasAttempted && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp;
-        if (outcome.isWaiting || (outcome.harm && !isAttempt)) {
-            run.kill();
+        if (outcome.isWaiting || (outcome.harm && !isAttempt))
             break;
-        }
-        hasStep = co_await run.next();
     }
+    run.kill();
     co_return true;
 }
 

@@ -21,21 +21,28 @@ public:
     Task<SchedulePositions> findPositions();
     /// One outcome for each position that a run has reached.
     Task<QList<ScheduleOutcome>> run(SchedulePositions positions);
+    /// The runs of findPositions() that read their lock or its token after its expiry, and did not take it again.
+    [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
 
 private:
-    /// Adds the run to `models` if it takes the lock. Returns what repeatMissedRuns() expects.
-    Task<QString> offer(LockStart start, QList<ProgramTrace>& models);
+    /// Returns what repeatMissedRuns() expects.
+    Task<QString> offer(LockStart start);
+    Task<> offerDecays(SchedulePositions usual);
+    void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);
     // These return whether the run got that far.
     Task<bool> begin(ProgramRun& run, LockStart start);
     Task<bool> runUpTo(ProgramRun& run, SchedulePosition position);
+    Task<> decay(ProgramRun& run, LockStart state);
     /// Returns what repeatMissedRuns() expects.
     Task<QString> meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes);
     /// Returns false if the other holder's lock may have expired during a command.
     Task<bool> follow(ProgramRun& run, ScheduleOutcome& outcome);
 
     KeyExclusion& m_exclusion;
+    QList<ProgramTrace> m_models;
+    QList<ScheduleOutcome> m_lapses;
 };
 
 } // namespace lockscope

@@ -122,7 +122,7 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     const QByteArray value = m_lock.parts.join(' ') + ' ' + m_lock.numbers;
     const bool showsAge = mayHoldTime(m_lock) || withLiveProcess(value, m_twin.token()) != value;
     const ProgramSteps steps = refused.stepsOn(m_key);
-    const auto readsTtl = [](const ProgramStep& step) { return step.shape.contains("TTL"); };
+    const bool readsTtl = m_lock.ttlMs >= 0 && std::ranges::any_of(steps, &ProgramStep::mayReadTtl);
     const auto looksAgain = [this](const ProgramStep& step) {
         return step.stateBefore(m_key) && step.shape != m_hold.attemptShape() && !step.mayWrite(m_key);
     };
@@ -130,7 +130,9 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     QList<LockStart> starts;
     if (!m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_key)))
         starts += LockStart::Stale;
-    if (m_lock.ttlMs >= 0 && std::ranges::any_of(steps, readsTtl))
+    if (readsTtl && m_twin.token().ttlMs < 0)
+        starts += LockStart::Endless;
+    if (readsTtl)
         starts += LockStart::Expiring;
     if (std::ranges::any_of(steps, looksAgain))
         starts += LockStart::Freed;
@@ -156,13 +158,15 @@ Task<> OtherHolder::write(SnapshotKey key, ProgramSandbox::ValueChange change)
 
 Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual)
 {
+    const bool isScheduled = meeting != Meeting::FirstAttempt;
+
     // A deadline must not pass while a run waits. The time in a key that is written only once may name a period.
     const auto rewrites = [this](const ProgramStep& step) { return step.mayWrite(m_hold.key); };
     auto shift = std::chrono::floor<std::chrono::seconds>(steadyNow() - m_hold.acquisition.sentAt());
-    if (meeting == Meeting::Schedule || !m_signsOfLife.isEmpty() || std::ranges::any_of(m_hold.steps, rewrites))
+    if (isScheduled || !m_signsOfLife.isEmpty() || std::ranges::any_of(m_hold.steps, rewrites))
         shift += lastingLease;
 
-    const bool changesHost = meeting == Meeting::Schedule && isNamedAfterHost();
+    const bool changesHost = isScheduled && isNamedAfterHost();
     const QSet<QString> counts = countsOfHold(m_hold) & countsOfHold(m_twin);
     const ProgramSandbox::ValueChange refresh = [&](const QByteArray& old) {
         const QByteArray value = withMovedTimes(withLiveProcess(withLaterCounts(old, counts), m_twin.token()), shift);
@@ -181,9 +185,9 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
         // A fencing counter never goes back.
         const ProgramSandbox::ValueChange count
             = [](const QByteArray& value) { return QByteArray::number(value.toLongLong() + 1); };
-        if (isCounter && !isSignOfLife && meeting == Meeting::Schedule)
+        if (isCounter && !isSignOfLife && isScheduled)
             co_await m_context.sandbox.changeValues(key, count);
-        else if (isSignOfLife || meeting == Meeting::Schedule)
+        else if (isSignOfLife || isScheduled)
             co_await write(withTtlOfAtLeast(companion, lastingLease), refresh);
     }
 
@@ -193,7 +197,9 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
     const bool isShared = std::ranges::any_of(m_context.first.steps, leavesUsual)
         && std::ranges::any_of(m_context.second.steps, leavesUsual) && m_hold.token().dump != m_twin.token().dump;
     SnapshotKey lock = isShared ? *usual : m_lock;
-    if (usual && usual->ttlMs >= 0 && lock.ttlMs >= 0)
+    if (meeting == Meeting::Waning)
+        lock.ttlMs = shortestTtl.count();
+    else if (usual && usual->ttlMs >= 0 && lock.ttlMs >= 0)
         lock.ttlMs = usual->ttlMs;
     co_await write(withTtlOfAtLeast(lock, shortestTtl), refresh);
     co_await m_context.trial.sleep(expirySeparation);

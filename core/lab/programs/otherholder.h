@@ -12,6 +12,7 @@ public:
     enum class Meeting : quint8 {
         FirstAttempt, ///< the holder is on the same host, so that a shared owner shows
         Schedule,
+        Waning, ///< as in the schedule, but the lock has no more than the shortest TTL
     };
 
     explicit OtherHolder(const KeyUnderTest& key)

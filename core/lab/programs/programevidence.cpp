@@ -302,6 +302,21 @@ ProgramSteps ProgramTrace::acquisitionsOf(const ProgramKey& key) const
     return itemsWhere(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
 }
 
+// A short token can look like an option, but it also appears in the run's attempt.
+ProgramWrites ProgramTrace::writesOn(const ProgramKey& key, SteadyTime from) const
+{
+    const ProgramSteps all = itemsWhere(steps, [&key](const ProgramStep& step) { return step.mayWrite(key); });
+    ProgramWrites writes;
+    QByteArrayList ofAttempt;
+    for (const ProgramStep& step : all) {
+        ofAttempt = step.shape == all.first().shape ? step.options() : ofAttempt;
+        const auto isOption = [&](const QByteArray& word) { return word.size() <= 1 || !ofAttempt.contains(word); };
+        if (step.sentAt() >= from && !step.setsFirstTtl(key))
+            writes.insert(step.verbOn(key) + itemsWhere(step.options(), isOption).join(' '), step);
+    }
+    return writes;
+}
+
 const ProgramStep* ProgramTrace::find(const QByteArray& shape) const
 {
     return findBy(steps, shape, &ProgramStep::shape);
@@ -561,7 +576,9 @@ SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl)
 
 bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other)
 {
-    return lockValueText(one).remove(unixTimePattern()) == lockValueText(other).remove(unixTimePattern());
+    static const QRegularExpression time(
+        unixTimePattern().pattern() + QStringLiteral(R"(|(?<![\d:])\d\d:\d\d:\d\d(?:\.\d+)?)"));
+    return lockValueText(one).remove(time) == lockValueText(other).remove(time);
 }
 
 bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now)

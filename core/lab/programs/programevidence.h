@@ -6,6 +6,9 @@
 #include "lab/programs/programtokens.h"
 
 #include <QDateTime>
+#include <QMap>
+
+#include <functional>
 
 namespace lockscope {
 
@@ -13,10 +16,12 @@ namespace lockscope {
 // chooses the one that does not accuse the program.
 
 using ProgramSteps = QList<ProgramStep>;
+/// The last step of each kind, by its verb and its options.
+using ProgramWrites = QMap<QByteArray, ProgramStep>;
 
 template <typename Item, typename Predicate> [[nodiscard]] QList<Item> itemsWhere(QList<Item> items, Predicate isWanted)
 {
-    items.removeIf([&isWanted](const Item& item) { return !isWanted(item); });
+    items.removeIf([&isWanted](const Item& item) { return !std::invoke(isWanted, item); });
     return items;
 }
 
@@ -25,12 +30,16 @@ inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
 /// A shift of times after which every lock is stale.
 inline constexpr std::chrono::seconds longAgo = std::chrono::days(-732);
 
-/// The state in which a run finds the lock at first.
+/// The state in which the lab lets a run find the lock: at first, or from Waning on, during its own hold.
 enum class LockStart : quint8 {
     Free,
     Stale, ///< its times are in the past, and its process and its heartbeat are gone
-    Expiring, ///< little of its TTL is left, or a crash has left it without one
+    Expiring, ///< little of its TTL is left
+    Endless, ///< a crash has left it without a TTL
     Freed, ///< its holder releases it just after the run's first refusal
+    Waning, ///< little of the run's own TTL is left
+    Lost, ///< the run's own lock has expired, and nobody has taken it
+    Failing, ///< one command on the run's own lock gets an error reply
 };
 
 /// One run of a program.
@@ -50,7 +59,7 @@ struct ProgramTrace {
     ProgramTokens tokens {};
     std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
     LockStart start = LockStart::Free;
-    QHash<ProgramKey, KeySnapshot> left {}; ///< the possible locks at the end of an undisturbed run
+    std::optional<qsizetype> decayedAt {}; ///< the first step that found the lock waning or lost
 
     /// Without the steps and lines up to `from`, and after `to`.
     [[nodiscard]] ProgramTrace between(SteadyTime from, SteadyTime to = SteadyTime::max()) const;
@@ -59,6 +68,8 @@ struct ProgramTrace {
     /// Without blocking commands, whose effect is not observed.
     [[nodiscard]] ProgramSteps stepsOn(const ProgramKey& key) const;
     [[nodiscard]] ProgramSteps acquisitionsOf(const ProgramKey& key) const;
+    /// The writes since `from` that have to meet another holder. A first TTL needs no such test.
+    [[nodiscard]] ProgramWrites writesOn(const ProgramKey& key, SteadyTime from = SteadyTime::min()) const;
     /// The first step of this shape; null if there is none.
     [[nodiscard]] const ProgramStep* find(const QByteArray& shape) const;
     /// What the run did apart from locking: the wordings of its lines, and the shapes of its writes to other keys.
@@ -143,7 +154,7 @@ struct ProgramHold {
 [[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift);
 /// A key without a TTL stays as it is.
 [[nodiscard]] SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl);
-/// Whether two holders wrote the same value, apart from its Unix times.
+/// Whether two holders wrote the same value, apart from its Unix times and times of day.
 [[nodiscard]] bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other);
 /// Whether a key is named after the current minute, hour or day, so that nobody uses it once `ttl` has elapsed.
 [[nodiscard]] bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now);

@@ -200,6 +200,8 @@ Task<> ProgramRun::awaitCommand()
 
 Task<bool> ProgramRun::next()
 {
+    if (m_isStepWaiting)
+        co_return true;
     if (!m_process)
         co_await start();
     co_await awaitCommand();
@@ -226,12 +228,6 @@ Task<bool> ProgramRun::next()
             co_await m_context.trial.notTested(
                 StressText::tr("The pattern of the work backtracks too much on the program's output. Simplify the "
                                "regular expression, and avoid nested repetitions such as (a+)+."));
-
-        const QList<ProgramKey> keys = m_context.createdKeys.mid(0, m_isUndisturbed ? mostComparedKeys : 0);
-        for (const ProgramKey& key : keys) {
-            const KeySnapshot left = co_await m_context.sandbox.read(key);
-            m_trace.left.insert(key, left);
-        }
         co_return false;
     }
 
@@ -268,6 +264,25 @@ void ProgramRun::send(std::optional<StepProxy::Failure> failure)
     m_proxy.pass(m_connection, m_step.commands.back(), failure);
 }
 
+void ProgramRun::fail(StepProxy::Failure failure)
+{
+    send(failure);
+    if (m_failedSteps.size() < mostComparedKeys)
+        m_failedSteps.append(m_step);
+}
+
+QByteArrayList ProgramRun::unnamedLocks() const
+{
+    const bool mayReachAnyKey = m_step.isConditional || m_step.shape.contains(" FLUSH");
+    const QByteArrayList words = m_step.hasWriteCommand ? m_step.words() : QByteArrayList();
+    QByteArrayList names;
+    for (const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys); const ProgramKey& key : keys) {
+        if (key.database == m_step.database && !m_step.names(key) && (mayReachAnyKey || words.contains(key.name)))
+            names += key.name;
+    }
+    return m_step.isQueued || m_step.isBlocking() ? QByteArrayList() : names;
+}
+
 bool ProgramRun::needsSnapshots() const
 {
     if (m_step.isQueued || m_step.isBlocking() || m_step.keys.isEmpty())
@@ -287,15 +302,23 @@ Task<> ProgramRun::pass()
     if (isSampled)
         m_writtenShapes.insert(m_step.shape);
 
-    if (isSampled || needsSnapshots()) {
-        m_step.before = co_await m_context.sandbox.read(m_step.database, m_step.keys);
+    const QByteArrayList unnamed = unnamedLocks();
+    if (isSampled || needsSnapshots() || !unnamed.isEmpty()) {
+        m_step.before = co_await m_context.sandbox.read(m_step.database, m_step.keys + unnamed);
         send(std::nullopt);
         const auto isAnswered = [this] { return m_proxy.isAnswered(m_connection); };
         co_await m_context.trial.waitUntil(isAnswered, steadyNow() + programlimits::connection);
-        m_step.after = co_await m_context.sandbox.read(m_step.database, m_step.keys);
+        m_step.after = co_await m_context.sandbox.read(m_step.database, m_step.keys + unnamed);
     } else {
         send(std::nullopt);
     }
+
+    for (const QByteArray& name : unnamed) {
+        if (const ProgramKey key { m_step.database, name }; m_step.harms(key))
+            m_context.keysChangedUnnamed.insert(key);
+    }
+    for (KeySnapshot* const snapshot : { &m_step.before, &m_step.after })
+        snapshot->keys.removeIf([&unnamed](const SnapshotKey& state) { return unnamed.contains(state.name); });
     record();
 }
 
@@ -323,27 +346,24 @@ void ProgramRun::record()
 
 Task<bool> ProgramRun::runUpTo(StepTest isDue)
 {
-    for (;;) {
-        const bool hasStep = co_await next();
-        if (!hasStep || isDue(m_step))
-            co_return hasStep;
+    while (co_await next()) {
+        if (isDue(m_step))
+            co_return true;
         co_await pass();
     }
+    co_return false;
 }
 
 Task<bool> ProgramRun::finish(StepTest isLast)
 {
-    for (;;) {
-        if (!m_isStepWaiting)
-            co_await next();
-        if (!m_isStepWaiting)
-            co_return false;
+    while (co_await next()) {
         co_await pass();
         if (isLast && isLast(m_step)) {
             kill();
             co_return true;
         }
     }
+    co_return false;
 }
 
 void ProgramRun::kill()
@@ -358,6 +378,10 @@ void ProgramRun::kill()
     // A blocked command such as BRPOP would take the job of the next run.
     m_proxy.closeConnections(m_isStepWaiting ? std::optional(m_connection) : std::nullopt);
     m_trace.tokens.hideIn(m_trace.lines, m_context.first.tokens, m_context.second.tokens);
+
+    const ProgramTrace sent { m_trace.steps + m_failedSteps };
+    for (const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys); const ProgramKey& key : keys)
+        m_context.sentWrites[key].insert(sent.writesOn(key));
 }
 
 } // namespace lockscope

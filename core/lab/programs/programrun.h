@@ -43,6 +43,9 @@ struct ProgramContext {
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
     QHash<ProgramKey, ProgramTrace> daemonRuns {}; ///< see KeyDaemonRun
+    QHash<ProgramKey, ProgramWrites> sentWrites {}; ///< by any run
+    QHash<ProgramKey, ProgramWrites> scheduledWrites {}; ///< those that have met another holder, or have a position
+    QSet<ProgramKey> keysChangedUnnamed {}; ///< in any run, by a command that does not have them among its keys
     std::shared_ptr<ProgramScripts> scripts = std::make_shared<ProgramScripts>();
     int runs = 0;
 };
@@ -63,20 +66,19 @@ public:
 
     /// Frees every possible lock, so that no earlier experiment affects the run, and starts the program.
     Task<> start();
-    /// Waits for the next step; the first call implies start(). Returns false once the run has exited, or was killed at
-    /// one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of the work is too
-    /// slow.
+    /// Waits for a step, unless one is waiting; the first call implies start(). Returns false once the run has exited,
+    /// or was killed at one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of
+    /// the work is too slow.
     Task<bool> next();
     /// The step that next() has announced.
     [[nodiscard]] const ProgramStep& step() const { return m_step; }
     /// Sends the step to the server, also after kill().
     Task<> pass();
-    void fail(StepProxy::Failure failure) { send(failure); }
+    void fail(StepProxy::Failure failure);
 
     /// Passes the steps before the first one that `isDue`. Returns whether the run got that far.
     Task<bool> runUpTo(StepTest isDue);
-    /// Passes the remaining steps, beginning with one that is waiting, and kills the run after one that `isLast`.
-    /// Returns whether there was one.
+    /// Passes the remaining steps, and kills the run after one that `isLast`. Returns whether there was one.
     Task<bool> finish(StepTest isLast = {});
     /// Also closes the run's connections, except that of a step which has yet to be passed.
     void kill();
@@ -107,6 +109,8 @@ private:
     void announce(const StepProxy::Waiting& command);
     void send(std::optional<StepProxy::Failure> failure);
     [[nodiscard]] bool needsSnapshots() const;
+    /// The possible locks that the step may change although they are not among its keys.
+    [[nodiscard]] QByteArrayList unnamedLocks() const;
     void record();
 
     ProgramContext& m_context;
@@ -127,6 +131,7 @@ private:
     QSet<QByteArray> m_writtenShapes; ///< of the steps that got snapshots only because they write
     bool m_hasPrintedWork = false;
     ProgramTrace m_trace;
+    ProgramSteps m_failedSteps;
     qsizetype m_recordedBytes = 0;
     qsizetype m_workLineBytes = 0;
     qsizetype m_otherLineBytes = 0;

@@ -115,6 +115,11 @@ Task<> ProgramSandbox::changeValues(ProgramKey key, ValueChange change)
         co_await askIn(key.database, write);
 }
 
+Task<QByteArrayList> ProgramSandbox::expire(const ProgramKey& key, Milliseconds ttl)
+{
+    return askIn(key.database, { "PEXPIRE", key.name, QByteArray::number(ttl.count()) });
+}
+
 Task<QByteArrayList> ProgramSandbox::skipTime() { return ask("EVAL", skipTimeScript, "0"); }
 
 } // namespace lockscope

@@ -33,6 +33,7 @@ public:
     /// Changes the value of a string, each value of a hash or each score of a sorted set, and keeps the TTL.
     Task<> changeValues(ProgramKey key, ValueChange change);
     Task<QByteArrayList> remove(const ProgramKey& key) { return askIn(key.database, { "DEL", key.name }); }
+    Task<QByteArrayList> expire(const ProgramKey& key, Milliseconds ttl);
     Task<QByteArrayList> removeAll() { return askIn(0, { "FLUSHALL" }); }
     /// Removes every key that has a TTL, as if all TTLs had elapsed.
     Task<QByteArrayList> skipTime();

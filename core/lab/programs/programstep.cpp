@@ -74,16 +74,17 @@ SpelledCommands spellingOfScript(const QByteArray& source)
     static const QRegularExpression renewal(
         QStringLiteral(R"(['"]\w*(?:expire|expireat|set|setex)['"])"), QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression clock(QStringLiteral(R"(\(\s*['"](?i)time['"])"));
+    static const QRegularExpression ttl(QStringLiteral(R"((?i)['"](?:p?ttl|p?expiretime|gt)['"])"));
 
     const QString text = QString::fromLatin1(source);
-    return { text.contains(deletion), text.contains(renewal), text.contains(clock) };
+    return { text.contains(deletion), text.contains(renewal), text.contains(clock), text.contains(ttl) };
 }
 
 SpelledCommands writesOfCommand(const QByteArray& name)
 {
     const bool deletes = name.contains("DEL") || name == "UNLINK" || name == "SREM" || name == "ZREM";
     const bool renews = name.contains("EXPIRE") || name.contains("SET") || name == "GETEX" || name == "PERSIST";
-    return { deletes, renews };
+    return { deletes, renews, false, name.endsWith("TTL") || name.endsWith("EXPIRETIME") };
 }
 
 const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey& key)
@@ -120,6 +121,7 @@ void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
     transaction.followsRead = transaction.followsRead || part.followsRead;
     transaction.mayCompare = transaction.mayCompare || part.mayCompare;
     transaction.mayReadClock = transaction.mayReadClock || part.mayReadClock;
+    transaction.mayReadTtl = transaction.mayReadTtl || part.mayReadTtl;
     transaction.hasWriteCommand = transaction.hasWriteCommand || part.hasWriteCommand;
 }
 
@@ -136,6 +138,14 @@ QByteArrayList ProgramStep::words() const
     QByteArrayList all;
     for (const auto& command : commands)
         all += isScriptCall(command->words.constFirst()) ? command->words.mid(2) : command->words;
+    return all;
+}
+
+QByteArrayList ProgramStep::options() const
+{
+    static const QRegularExpression option(QStringLiteral("^(?:[01]?|[[:alpha:]_]{1,8})$"));
+    QByteArrayList all = words();
+    all.removeIf([](const QByteArray& word) { return !QString::fromLatin1(word).contains(option); });
     return all;
 }
 
@@ -196,6 +206,11 @@ bool ProgramStep::shortens(const ProgramKey& key) const
     const SnapshotKey* const later = stateAfter(key);
     return later && later->ttlMs >= 0 && changes(key)
         && later->expiresAtMs + roundingMs < stateBefore(key)->expiresAtMs;
+}
+
+bool ProgramStep::setsFirstTtl(const ProgramKey& key) const
+{
+    return harmToHolder(key) == LockHarm::TtlChanged && stateBefore(key)->ttlMs < 0;
 }
 
 bool ProgramStep::changes(const ProgramKey& key) const
@@ -286,9 +301,11 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
     step.shape
         = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ') + step.keys.value(0) + '\n';
 
-    // The source of a function is not known, so the function may do either.
-    const SpelledCommands writes = isScript ? m_scripts->value(action, { true, true }) : writesOfCommand(name);
+    // The source of a function is not known, so the function may do anything to its keys.
+    const SpelledCommands writes
+        = isScript ? m_scripts->value(action, { true, true, false, true }) : writesOfCommand(name);
     step.mayReadClock = writes.readsClock;
+    step.mayReadTtl = writes.readsTtl || words.contains("GT");
     if (writes.deletes)
         step.mayDelete = step.keys;
     if (writes.renews && !needsAbsence)

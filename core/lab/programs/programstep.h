@@ -43,6 +43,7 @@ struct ProgramStep {
     bool mayCompare = false; ///< its effect can depend on a key's value
     bool hasWriteCommand = false; ///< a script does not count
     bool mayReadClock = false; ///< its script calls TIME
+    bool mayReadTtl = false; ///< its effect or its reply can depend on how much of a TTL is left
     /// Of `keys`. Empty unless the step is conditional, follows a read, names a key that may be a lock, or is one of
     /// the first writes of an undisturbed run.
     KeySnapshot before {};
@@ -52,6 +53,8 @@ struct ProgramStep {
     [[nodiscard]] const QByteArray& reply() const { return commands.back()->reply; }
     [[nodiscard]] SteadyTime sentAt() const { return commands.back()->sentAt; }
     [[nodiscard]] QByteArrayList words() const; ///< of all commands
+    /// The words that look like options. Longer words and other numbers are mostly tokens, counts or times.
+    [[nodiscard]] QByteArrayList options() const;
     [[nodiscard]] bool isBlocking() const;
     [[nodiscard]] bool hasSucceeded() const { return !reply().isEmpty() && !reply().startsWith('-'); }
     [[nodiscard]] bool hasNilReply() const;
@@ -76,6 +79,8 @@ struct ProgramStep {
     [[nodiscard]] bool releases(const ProgramKey& key) const;
     /// Whether the step made the key expire clearly sooner.
     [[nodiscard]] bool shortens(const ProgramKey& key) const;
+    /// Whether the step only gave the key a TTL, which completes or repairs an acquisition.
+    [[nodiscard]] bool setsFirstTtl(const ProgramKey& key) const;
     /// Whether the step changed the value or the TTL of the existing key, or deleted it. An expiry does not count.
     [[nodiscard]] bool changes(const ProgramKey& key) const;
     /// Whether the step names a key that was absent, or that expired meanwhile, so that its effect cannot be seen.
@@ -92,6 +97,7 @@ struct SpelledCommands {
     bool deletes = false;
     bool renews = false;
     bool readsClock = false;
+    bool readsTtl = false;
 };
 /// By the SHA-1 of each script, in lower case. A run may call a script that only an earlier run has loaded.
 using ProgramScripts = QHash<QByteArray, SpelledCommands>;

@@ -176,6 +176,10 @@ Task<> ProgramTester::test(Trial& trial)
     context.hasEarlyQuorum = m_otherServers.areSeveral() && std::ranges::none_of(examined, precedesWork);
     for (const ProgramKey& key : examined)
         co_await examine(context, key);
+    for (const ProgramKey& key : std::as_const(m_locks)) {
+        if (isProgramsOwnKey(m_config, key))
+            noteUntestedWrites(context, key);
+    }
 
     m_unexaminedKeys = keys.mid(examined.size());
     if (!m_unexaminedKeys.isEmpty()) {
@@ -359,6 +363,25 @@ QString ProgramTester::obstacleOfUnseenWork() const
     return text + u' '
         + StressText::tr("If \"%1\" shows the work, pass it to %2.")
               .arg(m_report.holderLines.constFirst().pattern, workOptionText());
+}
+
+// The runs for one lock may write to another, so this follows the last run.
+void ProgramTester::noteUntestedWrites(const ProgramContext& context, const ProgramKey& key)
+{
+    if (context.keysChangedUnnamed.contains(key))
+        m_blockedChecks
+            += StressText::tr("A command that does not name %1 as its key changed that lock, so the lab cannot test "
+                              "the command. Pass the lock to each script in KEYS.")
+                   .arg(programKeyText(key.name));
+
+    const ProgramWrites sent = context.sentWrites.value(key);
+    for (const auto& [call, write] : sent.asKeyValueRange()) {
+        if (!context.scheduledWrites.value(key).contains(call))
+            m_blockedChecks += untestedWriteText(ProgramChecks(key.name, std::nullopt), write) + u' '
+                + StressText::tr(
+                    "The program sends it only after an error or in another rare case, when another run may hold %1.")
+                      .arg(programKeyText(key.name));
+    }
 }
 
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.

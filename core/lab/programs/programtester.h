@@ -33,6 +33,7 @@ private:
     Task<> examine(ProgramContext& context, ProgramKey key);
     void adoptFirstRun(const ProgramTrace& trace);
     void planLaterRuns(ProgramContext& context) const;
+    void noteUntestedWrites(const ProgramContext& context, const ProgramKey& key);
     void noteUntestedGroups();
     /// For a possible lock of the program of whose group no key has proved to be a lock.
     void noteUntestedKey(const ProgramKey& key);

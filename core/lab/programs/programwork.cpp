@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programwork.h"
 
+#include "base/lookup.h"
 #include "base/projection.h"
 #include "lab/programs/otherlocks.h"
 
@@ -97,6 +98,7 @@ ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, 
     const ProgramHold hold = ProgramHold::of(first, key);
     const ProgramHold twin = ProgramHold::of(second, key);
     m_hasOneToken = hold.token().dump == twin.token().dump;
+    m_usualMatches = programWordingsOf(itemsWhere(first.lines, &ProgramLine::matchesWork));
 
     learnSigns(linesDuringHold(first, hold), linesDuringHold(second, twin));
     if (!isKnown()) {
@@ -150,8 +152,20 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
     const ProgramLines signs = signsAfter(trace, acquiredAt);
     m_delay = std::max(m_delay, signs.last().at - acquiredAt);
     m_precedesAnswer = m_precedesAnswer && signs.last().at <= trace.triggerEndedAt;
-    m_isUnprotected = m_isUnprotected && m_followsRelease && !signs.first().isFromTrigger
-        && !takesLock(trace, hold.releasedAt(), signs.first().at);
+
+    const auto isFollowedByWork = [&](const ProgramStep& release) {
+        const ProgramLine* const work = findWhere(trace.lines, [&release](const ProgramLine& line) {
+            return line.matchesWork && !line.isFromTrigger && line.at > release.sentAt();
+        });
+        return work && !takesLock(trace, release.sentAt(), work->at);
+    };
+    const auto releases
+        = [&](const ProgramStep& step) { return step.releases(m_key) || step.sentAt() == hold.releasedAt(); };
+    const ProgramLine first = signsAfter(trace, SteadyTime::min()).constFirst();
+    const bool startsEarly
+        = first.at < acquiredAt && !first.isFromTrigger && !takesLock(trace, SteadyTime::min(), first.at);
+    const ProgramSteps ends = itemsWhere(trace.steps, releases).mid(0, mostComparedKeys);
+    m_isUnprotected = m_isUnprotected && (startsEarly || std::ranges::any_of(ends, isFollowedByWork));
 
     const bool isStartupLock = acquiredAt < trace.triggeredAt;
     m_mayLackLines = m_mayLackLines || (m_followsRelease && trace.isOutputCut);
@@ -191,12 +205,16 @@ bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTi
     return false;
 }
 
-// A run may do the work, and then fail in its release before it prints the line that follows.
+// A run may do the work, and then fail in its release before it prints the line that follows. It may also
+// append a note to that line.
 WorkSighting ProgramWork::withoutSign(const ProgramTrace& trace, SteadyTime since) const
 {
     QSet<QString> missing = m_wordingsOfHold;
     for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && missing.remove(line.wording()) && missing.isEmpty())
+        const auto isExtended = [&line](const QString& sign) { return line.wording().startsWith(sign); };
+        const bool extendsSign = line.matchesWork && !m_usualMatches.contains(line.wording())
+            && std::any_of(m_signs.keyBegin(), m_signs.keyEnd(), isExtended);
+        if (line.at > since && (extendsSign || (missing.remove(line.wording()) && missing.isEmpty())))
             return { WorkSighting::Kind::Unclear, line.text };
     }
     return {};

@@ -36,7 +36,7 @@ public:
     [[nodiscard]] bool mayPrecedeReply() const { return m_mayPrecedeReply; }
     /// Whether that line follows the release, so that it may only say that the program has finished.
     [[nodiscard]] bool followsRelease() const { return m_followsRelease; }
-    /// Whether the program itself printed that line after the release, and without another lock.
+    /// Whether the program itself printed a matching line outside its holds, and without another lock.
     [[nodiscard]] bool isUnprotected() const { return isKnown() && m_isUnprotected && m_belongsToKey; }
     /// False if the line belongs to a later request or to another lock.
     [[nodiscard]] bool belongsToKey() const { return m_belongsToKey; }
@@ -70,6 +70,7 @@ private:
     ProgramKey m_key;
     QHash<QString, Sign> m_signs; ///< by wording
     QSet<QString> m_wordingsOfHold; ///< of the holders' other lines, if the work follows the release
+    QSet<QString> m_usualMatches; ///< the wordings of all matching lines of a holder
     QSet<QString> m_lockReports; ///< the wordings that only report an acquisition or a release
     SteadyTime::duration m_delay {};
     bool m_mayPrecedeReply = false;

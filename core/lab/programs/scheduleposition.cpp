@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/scheduleposition.h"
 
-#include "base/lookup.h"
-
-#include <QRegularExpression>
-
 #include <algorithm>
 #include <utility>
 
@@ -35,6 +31,7 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
         = model.start == LockStart::Free ? std::optional(ProgramHold::of(model, key)) : std::nullopt;
     SchedulePositions positions;
     QHash<std::pair<QByteArray, bool>, int> sent;
+    std::shared_ptr<const SchedulePosition> origin;
     int holds = 0;
     bool hasStarted = hold.has_value();
     for (qsizetype i = 0; i < model.steps.size(); ++i) {
@@ -46,7 +43,15 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
         position.repeats = sent[{ position.verb, position.followsSignal() }]++;
         if (holds > 0)
             position.role = roleAfterAcquisition(step, key, hold ? &*hold : nullptr);
-        if (hasStarted)
+        if (i == model.decayedAt)
+            origin = std::make_shared<const SchedulePosition>(position);
+        position.origin = origin;
+
+        // A run that finds little TTL left may replace the lock, but must not renew it for its holder.
+        position.meetsWaningLock = position.role == CommandRole::Attempt
+            ? model.start == LockStart::Expiring && step.harmToHolder(key) == LockHarm::TtlChanged
+            : model.start == LockStart::Waning;
+        if (model.decayedAt ? origin != nullptr : hasStarted || position.meetsWaningLock)
             positions.append(position);
 
         const bool takesOver = !hold && holds == 0 && step.changes(key) && step.stateAfter(key)
@@ -57,12 +62,14 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
     return positions;
 }
 
-/// The arguments that look like options. Longer words and other numbers are mostly tokens, counts or times.
-QByteArray optionsOfStep(const ProgramStep& step)
+/// Whether a holder's command needs another test after an unusual start. A takeover may change the arguments of a
+/// script, and a run that has lost its lock may ignore the refusal of its next attempt.
+bool mayDifferAfterStart(const SchedulePosition& position)
 {
-    static const QRegularExpression option(QStringLiteral("^(?:[01]?|[[:alpha:]_]{1,8})$"));
-    const auto isOption = [](const QByteArray& word) { return QString::fromLatin1(word).contains(option); };
-    return itemsWhere(step.words(), isOption).join(' ');
+    const bool isAttempt = position.role == CommandRole::Attempt;
+    if (position.index == position.model.decayedAt)
+        return position.meetsWaningLock;
+    return position.origin ? isAttempt && position.step().isConditional : !isAttempt && position.step().mayCompare;
 }
 
 /// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
@@ -80,29 +87,35 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
 {
     SchedulePositions distinct;
     QSet<QByteArray> known;
+    QHash<QByteArray, CommandRole> roles; // of the holders' commands
     for (const ProgramTrace& model : models) {
         const int holds = int(model.acquisitionsOf(key).size());
         QByteArray previous;
         for (const SchedulePositions all = commandsOfModel(model, key); SchedulePosition position : all) {
+            // Only an undisturbed hold shows whether a new TTL is a release.
+            const QByteArray call = position.verb + position.step().options().join(' ');
+            const bool isHolder = model.start != LockStart::Free && position.earlierHolds > 0;
+            if (isHolder && position.role != CommandRole::Attempt)
+                position.role = roles.value(call, position.role);
+            else if (position.role != CommandRole::Attempt)
+                roles.insert(call, position.role);
+
             const SnapshotKey* const held = position.step().stateBefore(key);
             const QByteArray write
                 = position.verb + QByteArray::number(int(position.role)) + (held && held->ttlMs < 0 ? "!" : "");
-            const QByteArray command = write + optionsOfStep(position.step()) + holdOfPosition(position, holds)
-                + QByteArray::number(int(model.start));
+            const QByteArray command
+                = write + call + holdOfPosition(position, holds) + QByteArray::number(int(model.start));
             const QByteArray inContext = previous + '>' + command;
             const QByteArray byCount = command + '#' + QByteArray::number(position.repeats);
             const bool isRepetition
                 = std::exchange(previous, position.verb) == position.verb && known.contains(command);
-
-            // Once a run has taken a lock over, it is a holder like any other.
-            const bool isUsual = model.start != LockStart::Free && position.earlierHolds > 0
-                && containsBy(distinct, position.verb, &SchedulePosition::verb);
+            const bool isUsual = isHolder && known.contains(call) && !mayDifferAfterStart(position);
             if (isUsual || isRepetition || known.contains(inContext) || known.contains(byCount))
                 continue;
 
             position.isRequired
                 = position.role != CommandRole::Read && position.step().mayWrite(key) && !known.contains(write);
-            known += { write, command, inContext, byCount };
+            known += { call, write, command, inContext, byCount };
             distinct.append(position);
         }
     }

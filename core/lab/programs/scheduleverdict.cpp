@@ -51,6 +51,17 @@ std::optional<ProgramStep> stepBeforeMeeting(const ScheduleOutcome& outcome, con
     return earlier.isEmpty() ? std::nullopt : std::optional(earlier.last());
 }
 
+/// Whether the run read the token, and then omitted the renewal that follows in its model.
+bool omitsRenewal(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes, const ProgramKey& key)
+{
+    const ProgramSteps usual = outcome.position.model.between(outcome.position.step().sentAt()).stepsOn(key);
+    const auto isRenewal = [&](const ScheduleOutcome& other) {
+        return other.position.role == CommandRole::Renewal && other.position.verb == usual.first().verbOn(key);
+    };
+    return outcome.metStep().readsValue() && !usual.isEmpty() && std::ranges::any_of(outcomes, isRenewal)
+        && !containsBy(outcome.trace.steps.mid(outcome.met), usual.first().shape, &ProgramStep::shape);
+}
+
 QString cleanupText() { return StressText::tr("The command may only clean up a key that has expired."); }
 
 } // namespace
@@ -101,7 +112,7 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
             isBlamed ? judgeHarmOfAttempt(outcome) : judgeWorkOfAttempt(outcome);
         else if (isBlamed)
             judgeLateHarm(outcome, outcomes);
-        else if (outcome.position.role != CommandRole::Read)
+        else if (outcome.position.role != CommandRole::Read || omitsRenewal(outcome, outcomes, m_key))
             judgeHarmlessWrite(outcome);
         if (m_checks.convictions() > convictions)
             failed.append(outcome.position);
@@ -160,7 +171,10 @@ void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
 {
     const ProgramCheck check = outcome.position.check();
     const bool hasTime = mayHoldTime(m_hold.token());
-    const bool sharesToken = hasTime ? m_hold.ttl() && m_hold.token().dump == m_twin.token().dump
+
+    // A successor's deadline is always later, but a refused run's may be the same.
+    const bool mayMeetSameTime = m_hold.ttl() || !m_exclusion.refusal()->hasSkippedOwnWrite;
+    const bool sharesToken = hasTime ? mayMeetSameTime && hasSameOwnerName(m_hold.token(), m_twin.token())
                                      : m_exclusion.otherHolder().isNamedAfterHost();
     if (check == ProgramCheck::LateRenewal && mayWorkAfter(outcome.trace, outcome.metStep().sentAt()))
         m_checks.remark(check, StressText::tr("The work continues after a failed renewal"),
@@ -168,7 +182,7 @@ void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
             StressText::tr("Check the result of each renewal, and stop the work if the lock is lost."));
     else if (sharesToken && !std::exchange(m_hasNotedToken, true))
         m_checks.remark(check, StressText::tr("Holders can share a token"),
-            hasTime ? StressText::tr("Two runs wrote the same token, because only a time tells holders apart.")
+            hasTime ? StressText::tr("Only a time tells holders apart, so two runs can write the same token.")
                     : StressText::tr("Only the host name tells holders apart, so two instances on one host can change "
                                      "each other's lock."),
             StressText::tr("Add a random part to the token for each acquisition."));
@@ -207,7 +221,7 @@ void ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
     const ProgramStep& harm = outcome.harmfulStep();
     const std::optional<ProgramStep>& usualHarm = m_exclusion.refusal()->harm;
     const LockStart start = outcome.position.model.start;
-    const bool isStale = start == LockStart::Stale || start == LockStart::Expiring;
+    const bool isStale = start == LockStart::Stale || start == LockStart::Expiring || start == LockStart::Endless;
     if (start != LockStart::Free ? isLostSwap(outcome) : usualHarm && usualHarm->shape == harm.shape)
         return;
     if (!harm.followsRead && (start == LockStart::Free || harm.harmToHolder(m_key) == LockHarm::TtlChanged))
@@ -345,6 +359,7 @@ void ScheduleVerdict::convictOfLateHarm(
     const ProgramStep& harm = outcome.harmfulStep();
     const bool isRelease = check == ProgramCheck::LateRelease;
     const bool isDirect = outcome.harm == outcome.met;
+    const bool isRead = outcome.position.role == CommandRole::Read;
     const std::optional<ProgramStep> previous = stepBeforeMeeting(outcome, m_key);
     const bool sharesToken = std::ranges::any_of(outcome.trace.steps.first(outcome.met), [&](const ProgramStep& step) {
         return step.stateAfter(m_key) && step.stateAfter(m_key)->dump == harm.stateBefore(m_key)->dump;
@@ -352,11 +367,11 @@ void ScheduleVerdict::convictOfLateHarm(
 
     // A read is a comparison only if a run that reads the other holder's token omits the write.
     const auto omitsWrite = [&](const ScheduleOutcome& other) {
-        return other.position.verb == previous->verbOn(m_key) && other.position.role == CommandRole::Read
-            && !other.harm;
+        return other.position.verb == previous->verbOn(m_key) && other.position.role == CommandRole::Read && !other.harm
+            && !other.position.decay;
     };
     const bool hasCompared
-        = isDirect && previous && !previous->mayWrite(m_key) && std::ranges::any_of(outcomes, omitsWrite);
+        = (isDirect || isRead) && previous && !previous->mayWrite(m_key) && std::ranges::any_of(outcomes, omitsWrite);
 
     m_checks.noteAcquisition(programA, m_hold.acquisition);
     if (hasCompared)
@@ -377,7 +392,7 @@ void ScheduleVerdict::convictOfLateHarm(
     const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
     const Mistake mistake = sharesToken && !isBlind ? Mistake::SharedToken : (hasCompared ? separate : unchecked);
     MistakeText text = explainMistake(mistake, {});
-    if (!isDirect && !isBlind && !sharesToken && outcome.position.role == CommandRole::Read)
+    if (!isDirect && !isBlind && !sharesToken && isRead && !hasCompared)
         text = { StressText::tr(
                      "The program accepts whatever token it finds in Redis, so it changes the next holder's lock."),
             StressText::tr("Keep the token that the acquisition wrote, and compare the lock with that token.") };

@@ -50,6 +50,7 @@ private:
     static void addLaterHolds();
     static void addStarts();
     static void addHiddenWrites();
+    static void addRareCode();
     static void addRemarks();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
@@ -486,7 +487,7 @@ void CliStressVerdictsTest::addSchedule()
         "4 late_renewal", "");
     row("a leader ignores its failed renewal", leader + renewal + "done; release", "0", "went on with its work");
     row("a leader steps down", leader + renewal + "[[ $reply == :1 ]] || exit; done; release", "0", "no mistake");
-    row("work after a failed release", stage + "echo done", "0", "no mistake");
+    row("work after a failed release", stage + "[[ $reply == :1 ]] || echo done", "0", "no mistake");
     row("work only after the release", "acquire || exit; release; echo done", "0", "releases it before that line");
 }
 
@@ -627,6 +628,50 @@ void CliStressVerdictsTest::addHiddenWrites()
         "4 late_renewal", "");
 }
 
+// No undisturbed run sends the faulty command, or sends it with the argument or the TTL that does the harm.
+void CliStressVerdictsTest::addRareCode()
+{
+    const auto row = [](const char* name, const char* script, const char* verdict, const char* phrase) {
+        const QByteArray prelude = R"sh(mine="redis.call('GET', KEYS[1]) == ARGV[1]"
+            renew() { r EVAL "return $mine and redis.call('EXPIRE', KEYS[1], 60)" 1 $key $token; [[ $reply == :1 ]]; }
+            isFree() { r EXISTS $key; [[ $reply == :0 ]]; };)sh";
+        addRow(name, "--work=done", QByteArray(prelude + script).constData(), verdict, phrase);
+    };
+    row("an expired lock is set again",
+        "acquire || exit; renew || { isFree || exit; r SET $key $token EX 60; }; echo done; release", "4 exclusion",
+        "finds the lock free");
+    row("an expired lock is acquired again",
+        "acquire || exit; renew || { isFree && acquire; } || exit; echo done; release", "0", "no mistake");
+    row("an expired lock counts as renewed", "acquire || exit; renew || isFree || exit; echo done; release", "0",
+        "went on with its work");
+    row("a refused run deletes a key that is gone",
+        "acquire || { r TTL $key; [[ $reply == :-* ]] && r DEL $key; exit; }; echo done; release", "4 exclusion", "");
+    row("a refused run renews a waning lock",
+        "acquire || { r TTL $key; [[ $reply == :? ]] && r EXPIRE $key 60; exit; }; echo done; release",
+        "4 refused_attempt", "");
+    row("a holder renews only a waning lock",
+        "acquire || exit; r TTL $key; [[ $reply == :? ]] && r EXPIRE $key 60; echo done; release", "4 late_renewal",
+        "");
+    row("a release deletes any waning lock",
+        "acquire || exit; echo done;"
+        "r EVAL \"return ($mine or redis.call('TTL', KEYS[1]) < 5) and redis.call('DEL', KEYS[1])\" 1 $key $token",
+        "4 late_release", "");
+    row("a takeover forces its release",
+        "now=$(date +%s); token=$((now + 30)):$token force=no; acquire ||"
+        "{ r GET $key; ((${reply%%:*} < now)) && { token=$reply release; acquire; } || exit; force=yes; }; echo done;"
+        "r EVAL \"return ($mine or ARGV[2] == 'yes') and redis.call('DEL', KEYS[1])\" 1 $key $token $force",
+        "4 late_release", "");
+    row("a release falls back after an error", "acquire || exit; echo done; release; [[ $reply == -* ]] && r DEL $key",
+        "1", "only after an error");
+    row("a refused run deletes an undeclared key",
+        "acquire || { r EVAL \"redis.call('DEL', ARGV[1])\" 0 $key; exit; }; echo done; release", "1",
+        "does not name export");
+    row("the token is read before WATCH",
+        "acquire || exit; echo done; r GET $key; [[ $reply == $token ]] || exit;"
+        "r WATCH $key; r MULTI; r DEL $key; r EXEC",
+        "4 late_release", "in separate commands");
+}
+
 void CliStressVerdictsTest::addRemarks()
 {
     const auto row = [](const char* name, const char* options, const char* script, const char* cause) {
@@ -644,7 +689,21 @@ void CliStressVerdictsTest::addRemarks()
     row("an excuse for the work", work,
         "acquire || r SET waiting:$run 1 NX EX 9; [[ $reply == +OK ]] || exit; echo done; release",
         "A refused run repeats");
-    row("the date as the token", work, "token=2031-04-06; acquire && { echo done; release; }", "Two runs wrote");
+    row("the date as the token", work, "token=2031-04-06; acquire && { echo done; release; }", "Only a time tells");
+    row("the second as the token", work, "token=$(($(date +%s) + run)); acquire && echo done; release",
+        "Only a time tells");
+    row("a refused run makes the holder's write", work,
+        "acquire && held=1; r RPUSH mail 1; [[ $held ]] && echo done; release", "A refused run repeats");
+    row("a refused run appends a note to the work", work, "acquire || note=anyway; echo done $note; release",
+        "A refused run repeats");
+    row("the work continues after the release", work, "acquire || exit; echo done; release; echo done",
+        "The lock may not cover");
+    row("the work begins before the acquisition", work, "echo done; acquire || exit; echo done; release",
+        "The lock may not cover");
+    row("a renewal reads another token", work,
+        "acquire || exit; r WATCH $key; r GET $key; [[ $reply == $token ]] && { r MULTI; r EXPIRE $key 60; r EXEC;"
+        "[[ $reply == :1 ]] || exit; }; echo done; release",
+        "A run whose renewal");
     row("the work outlasts a lock that is never released", work,
         "r SET $key $token NX PX 300; [[ $reply == +OK ]] || exit; echo done; sleep 0.4; echo done",
         "The lock expired");
@@ -672,6 +731,7 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addLaterHolds();
     addStarts();
     addHiddenWrites();
+    addRareCode();
     addRemarks();
 }
 
