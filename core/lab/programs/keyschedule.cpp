@@ -142,12 +142,11 @@ Task<> KeySchedule::offerDecays(SchedulePositions usual)
 // Only a write that the refused run did not make is due to the start. A repaired TTL or an expiry is no takeover.
 bool KeySchedule::takesOver(const ProgramTrace& trace) const
 {
-    const bool isByTtl = trace.start == LockStart::Expiring || trace.start == LockStart::Endless;
     return std::ranges::any_of(trace.stepsOn(m_key), [&](const ProgramStep& step) {
         const auto isAlike
             = [&step](const ProgramStep& other) { return other.shape == step.shape && other.hasWritten(); };
         const bool replaces = step.harms(m_key) && step.harmToHolder(m_key) != LockHarm::TtlChanged;
-        const bool takes = isByTtl ? replaces : step.hasWritten();
+        const bool takes = trace.start == LockStart::Expiring ? replaces : step.hasWritten();
         return takes && std::ranges::none_of(m_exclusion.rival().steps, isAlike);
     });
 }
@@ -211,9 +210,9 @@ Task<bool> KeySchedule::begin(ProgramRun& run, LockStart start)
         co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, shortestOtherTtl);
         co_await run.pass();
         co_await m_context.sandbox.remove(m_key);
-    } else if (start != LockStart::Stale) {
+    } else if (start == LockStart::Expiring) {
         SnapshotKey lock = m_twin.heldState();
-        lock.ttlMs = start == LockStart::Endless ? -1 : waningTtl.count();
+        lock.ttlMs = m_twin.token().ttlMs < 0 ? -1 : waningTtl.count();
         co_await m_context.sandbox.restore(lock);
     }
     co_return true;
@@ -236,10 +235,13 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
     const Milliseconds timeToReach = timeToProveSkipping(position.step().sentAt() - start);
     if (position.followsSignal())
         run.endWithSignal(timeToReach + programlimits::shutdown);
-    if (!co_await (position.origin ? runUpTo(run, *position.origin) : begin(run, position.model.start)))
-        co_return false;
-    if (position.origin)
+    if (position.origin) {
+        if (!co_await runUpTo(run, *position.origin))
+            co_return false;
         co_await decay(run, position.model.start);
+    } else if (!co_await begin(run, position.model.start)) {
+        co_return false;
+    }
 
     const ProgramTrace& trace = run.trace();
     const auto isAlike = [&](const ProgramStep& step) {
@@ -271,9 +273,7 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     if (position.role != CommandRole::Attempt)
         co_await decay(run, position.decay.value_or(LockStart::Lost));
 
-    ScheduleOutcome outcome;
-    outcome.position = position;
-    outcome.met = run.trace().steps.size();
+    ScheduleOutcome outcome { .position = position, .met = run.trace().steps.size() };
     const bool isObserved = co_await follow(run, outcome);
     outcome.trace = run.trace();
 

@@ -122,7 +122,6 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     const QByteArray value = m_lock.parts.join(' ') + ' ' + m_lock.numbers;
     const bool showsAge = mayHoldTime(m_lock) || withLiveProcess(value, m_twin.token()) != value;
     const ProgramSteps steps = refused.stepsOn(m_key);
-    const bool readsTtl = m_lock.ttlMs >= 0 && std::ranges::any_of(steps, &ProgramStep::mayReadTtl);
     const auto looksAgain = [this](const ProgramStep& step) {
         return step.stateBefore(m_key) && step.shape != m_hold.attemptShape() && !step.mayWrite(m_key);
     };
@@ -130,9 +129,7 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     QList<LockStart> starts;
     if (!m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_key)))
         starts += LockStart::Stale;
-    if (readsTtl && m_twin.token().ttlMs < 0)
-        starts += LockStart::Endless;
-    if (readsTtl)
+    if (m_lock.ttlMs >= 0 && std::ranges::any_of(steps, &ProgramStep::mayReadTtl))
         starts += LockStart::Expiring;
     if (std::ranges::any_of(steps, looksAgain))
         starts += LockStart::Freed;

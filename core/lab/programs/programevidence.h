@@ -34,8 +34,7 @@ inline constexpr std::chrono::seconds longAgo = std::chrono::days(-732);
 enum class LockStart : quint8 {
     Free,
     Stale, ///< its times are in the past, and its process and its heartbeat are gone
-    Expiring, ///< little of its TTL is left
-    Endless, ///< a crash has left it without a TTL
+    Expiring, ///< little of its TTL is left, or a crash has left it without one
     Freed, ///< its holder releases it just after the run's first refusal
     Waning, ///< little of the run's own TTL is left
     Lost, ///< the run's own lock has expired, and nobody has taken it

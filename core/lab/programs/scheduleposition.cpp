@@ -48,9 +48,9 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
         position.origin = origin;
 
         // A run that finds little TTL left may replace the lock, but must not renew it for its holder.
-        position.meetsWaningLock = position.role == CommandRole::Attempt
-            ? model.start == LockStart::Expiring && step.harmToHolder(key) == LockHarm::TtlChanged
-            : model.start == LockStart::Waning;
+        const bool renews = step.harmToHolder(key) == LockHarm::TtlChanged && !step.setsFirstTtl(key);
+        position.meetsWaningLock = position.role == CommandRole::Attempt ? model.start == LockStart::Expiring && renews
+                                                                         : model.start == LockStart::Waning;
         if (model.decayedAt ? origin != nullptr : hasStarted || position.meetsWaningLock)
             positions.append(position);
 

@@ -221,7 +221,7 @@ void ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
     const ProgramStep& harm = outcome.harmfulStep();
     const std::optional<ProgramStep>& usualHarm = m_exclusion.refusal()->harm;
     const LockStart start = outcome.position.model.start;
-    const bool isStale = start == LockStart::Stale || start == LockStart::Expiring || start == LockStart::Endless;
+    const bool isStale = start == LockStart::Stale || start == LockStart::Expiring;
     if (start != LockStart::Free ? isLostSwap(outcome) : usualHarm && usualHarm->shape == harm.shape)
         return;
     if (!harm.followsRead && (start == LockStart::Free || harm.harmToHolder(m_key) == LockHarm::TtlChanged))
