@@ -178,14 +178,14 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     QList<ScheduleOutcome> outcomes;
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
-        if (position.isRequired) {
+        const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
+        const bool isAffordable = isEssential || m_context.runs < m_context.budget.runs / 2;
+        if (position.isRequired && (isAffordable || !position.decay)) {
             co_await repeatMissedRuns(*this, position.check(), schedule);
             continue;
         }
 
         // A read, or a write that has met the other holder elsewhere, need not recur. One miss may be an accident.
-        const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
-        const bool isAffordable = isEssential || m_context.runs < m_context.budget.runs / 2;
         for (int tries = 0, met = int(outcomes.size()); isAffordable && outcomes.size() == met && tries < 2; ++tries)
             co_await schedule();
     }
@@ -235,6 +235,8 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
     const Milliseconds timeToReach = timeToProveSkipping(position.step().sentAt() - start);
     if (position.followsSignal())
         run.endWithSignal(timeToReach + programlimits::shutdown);
+
+    // GCC evaluates both branches of a conditional operator in the operand of co_await.
     if (position.origin) {
         if (!co_await runUpTo(run, *position.origin))
             co_return false;
