@@ -31,3 +31,8 @@ foreach(source IN LISTS bench_sources)
         target_link_libraries(${name} PRIVATE PkgConfig::hiredis) # the lock in its adapter
     endif()
 endforeach()
+
+# This benchmark is a script, which needs only the path of the CLI.
+file(GENERATE OUTPUT bench_record
+    CONTENT "#!/bin/sh\nexec python3 -B '${CMAKE_CURRENT_SOURCE_DIR}/bench_record.py' '$<TARGET_FILE:lockscope-cli>'\n"
+    FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The flight recorder: what recording costs, how large it is, and how soon the past answers.
+// What encoding a recording costs, how large it is, and how long its queries take. bench_record.py measures the whole
+// recorder.
 #include "bench/benchreport.h"
 #include "families/familyregistry.h"
 #include "recording/deltawriter.h"

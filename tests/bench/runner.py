@@ -4,9 +4,9 @@
 
 Usage: runner.py FOLDER [NAME…]
 
-FOLDER contains the programs. A NAME is that of a bench_NAME.cpp, or one of VARIANTS. Without names, all benchmarks run
-except those of ONLY_BY_NAME. The exit status is 1 if a benchmark missed a goal, failed or printed no result, and 2 for
-an unknown name.
+FOLDER contains the programs. A NAME is that of a bench_NAME.cpp or bench_NAME.py, or one of VARIANTS. Without names,
+all benchmarks run except those of ONLY_BY_NAME. The exit status is 1 if a benchmark missed a goal, failed or printed no
+result, and 2 for an unknown name.
 """
 import json
 import os
@@ -47,7 +47,7 @@ SHARING_A_WEEK = ("memory", "search", "share")
 
 
 def known_commands() -> dict[str, Command]:
-    programs = [source.stem.removeprefix("bench_") for source in SOURCES.glob("bench_*.cpp")]
+    programs = [source.stem.removeprefix("bench_") for source in SOURCES.glob("bench_*.*")]
     return {program: Command(program) for program in programs} | VARIANTS
 
 

@@ -115,11 +115,9 @@ def listing_times(run: Run) -> str:
 
 def listing(run: Run) -> str:
     many = run.result("list", "first complete list, 100 000 locks of 1 000 000 keys")
-    pace = run.result("pace", "list of 50 000 locks at the usual pace")
     growth = run.result("growth", "list --json")
     return table(
         MEASUREMENTS,
-        ("Listing 50,000 locks at the default pace", seconds(pace["seconds"]), "`pace`"),
         ("`list --json --pace full --match`, 100,000 locks among 1 million keys", seconds(many["cli_s"]), "`list`"),
         ("Peak memory of `list --json` with 1 million locks",
          megabytes(growth["resident MB at ten times the size"]), "`growth`"))
@@ -129,22 +127,17 @@ def diagnosis(run: Run) -> str:
     first = run.result("diagnose", "diagnose, one abandoned lock of 50 000 keys")
     contended = run.result("diagnose", "diagnose, 10 000 contended locks of 1 000 000 keys")
     week = run.result("memory", "memory")
-    key = run.result("search", "search, one lock of 1 000 000 keys")
-    hold = run.result("search", "search, the oldest hold of a week's recording")
     return table(
         MEASUREMENTS,
         ("First finding on a terminal, among 50,000 keys", seconds(first["first finding, s"]), "`diagnose`"),
         ("Peak memory, 10,000 contended locks among 1 million keys",
          megabytes(contended["peak memory, MB"]), "`diagnose`"),
-        ("First match of `diagnose NAME` among 1 million keys", seconds(key["first match, s"]), "`search`"),
         (f"First incident from a week's recording of {megabytes(week['recording_mb'])}",
-         milliseconds(week["diagnose prints the incident ms"]), "`memory`"),
-        ("Finding a name's oldest hold in that recording", seconds(hold["first match, s"]), "`search`"))
+         milliseconds(week["diagnose prints the incident ms"]), "`memory`"))
 
 
 def window_under_load(run: Run) -> str:
     names = ("live", "live-million")
-    loaded = [run.result(name, "engine and window") for name in names]
     traffic = [run.result(name, "traffic while rows are scrolled") for name in names]
 
     def row(label: str, key: str, unit: Callable[[float], str]) -> tuple[str, ...]:
@@ -157,14 +150,10 @@ def window_under_load(run: Run) -> str:
 
     return " ".join(map(verdict, traffic)) + "\n\n" + table(
         ("Measurement", *(f"{result['locks']:,} locks (`{name}`)" for name, result in zip(names, traffic))),
-        row("Duration of the changes", "seconds", seconds),
         row("Time to catch up after the last change", "catch_up_s", lambda value: milliseconds(value * 1000)),
         row("Wrong locks after catching up", "wrong locks at the end", "{:,.0f}".format),
         row("p99 frame time", "frame_p99_ms", milliseconds),
-        row("p99 input delay", "wait_p99_ms", milliseconds),
         row("p99 time of a force-release", "release_p99_ms", milliseconds),
-        ("Memory before the changes", *(megabytes(result["resident MB"]) for result in loaded)),
-        row("Memory at the last change", "resident_mb", megabytes),
         row("Memory after catching up", "settled_mb", megabytes))
 
 
@@ -175,62 +164,43 @@ def window(run: Run) -> str:
         return f"Releasing {locks:,} locks, and undoing that", " and ".join(times), "`batch`"
 
     startup = run.result("startup", "start to first rows")
-    page = run.result("page", "page of a lock")
     tabs = run.result("tabs", "20 idle deployments")
-    groups = run.result("monitor", "200 active groups")
-    shared = run.result("share", "shared recorder")
     return table(
         MEASUREMENTS,
         ("Startup to the first rows", milliseconds(startup["median ms"]), "`startup`"),
         batch(200),
         batch(2000),
-        ("Drawing 1 million recorded holds of one lock", milliseconds(page["until every hold is drawn, ms"]), "`page`"),
         ("20 idle deployments with recording and alerts",
-         f"{megabytes(tabs['resident MB'])}; {share_of_core(tabs['% of a core'])}", "`tabs`"),
-        ("200 active groups with recording and alerts", share_of_core(groups["% of a core"]), "`monitor`"),
-        ("Showing the last hour of a week's shared recording over a 30 ms link",
-         milliseconds(shared["last hour shown ms"]), "`share`"))
+         f"{megabytes(tabs['resident MB'])}; {share_of_core(tabs['% of a core'])}", "`tabs`"))
 
 
 def watching(run: Run) -> str:
     delay = run.result("watch", "event to model at 5 000 events a second")
     memory = run.result("live", "watch --json with 100 000 locks")
+    recorder = run.result("record", "record")
+    queries = run.result("recording", "flight recorder")
     return table(
         MEASUREMENTS,
         ("Delay of a change, at 5,000 events per second",
          f"Median {milliseconds(delay['p50_ms'])}; p99 {milliseconds(delay['p99 ms'])}", "`watch`"),
-        ("Peak memory of `watch --json` with 100,000 locks", megabytes(memory["resident MB"]), "`live`"))
-
-
-def recording(run: Run) -> str:
-    result = run.result("recording", "flight recorder")
-    cost = share_of_core(result["R1 percent of a core at 10 000 events/s"])
-    rows = (
-        ("Recording 10,000 events per second", f"{cost}; {number(result['R12 bytes an event'])} bytes per event"),
-        ("Seeking in 1 million events, slowest of 20 times",
-         milliseconds(result["R3 ms to the table of a moment, the slowest of 20"])),
+        ("Peak memory of `watch --json` with 100,000 locks", megabytes(memory["resident MB"]), "`live`"),
+        ("`record` on a default server, with 10,000 changes per second",
+         f"{share_of_core(recorder['percent_of_core'])}; {number(recorder['recorded events per second'])} events "
+         f"per second recorded, at {number(recorder['bytes_per_event'])} bytes each", "`record`"),
         ("Reading one lock's history from 1 million events",
-         milliseconds(result["R16 ms to the history of one lock in 10^6 events"])),
-        ("Summarizing 1 million events by lock",
-         milliseconds(result["R16 ms to all holds in 10^6 events and their sums by lock"])))
-    return table(MEASUREMENTS, *((*row, "`recording`") for row in rows))
+         milliseconds(queries["R16 ms to the history of one lock in 10^6 events"]), "`recording`"))
 
 
 def lock_operations(run: Run) -> str:
     lab = run.result("stress", "lab, uncontended, 256 clients")
     adapters = run.result("adapters", "adapters")
-    services = (run.result("service", "judging a service", service=file) for file in ("shop.py", "shop_fixed.py"))
     return table(
         MEASUREMENTS,
         ("Stress lab throughput, in pairs of acquire and release",
          f"{number(lab['lab_pairs_s'])} per second; {number(lab['to a bare epoll loop'])} times a bare epoll loop",
          "`stress`"),
-        ("Operations through 8 adapter processes",
-         f"{number(adapters['operations/s through adapters'])} per second", "`adapters`"),
         ("Testing a small Python job with `stress --program`",
-         seconds(adapters["seconds for the test of a Python job"]), "`adapters`"),
-        ("Testing the faulty example service, and its fix",
-         " and ".join(seconds(service["seconds to the right verdict"]) for service in services), "`service`"))
+         seconds(adapters["seconds for the test of a Python job"]), "`adapters`"))
 
 
 def overhead_of_list(run: Run) -> str:
@@ -248,7 +218,6 @@ def overhead_of_list(run: Run) -> str:
 def overhead_of_watch(run: Run) -> str:
     modes = ("tracking", "notifications")
     rates = run.result("watchrates", "rates of a watch")
-    holds = [run.result("readcost", f"Redisson holds with {mode}") for mode in modes]
     changes = [run.result("servercost", f"server CPU, watched by {mode}")
                for mode in ("client tracking", "keyspace notifications")]
     caches = [run.result("servercost", f"server CPU, busy cache with {mode}") for mode in modes]
@@ -260,20 +229,15 @@ def overhead_of_watch(run: Run) -> str:
         ("Measurement", "Client tracking (a default server)", "Keyspace notifications", "Method"),
         ("Commands per second of an idle watch, 12 visible locks among 300 keys",
          *(number(rates[f"idle commands per second, {mode}"]) for mode in modes), "`watchrates`"),
-        ("Commands for each brief Redisson hold; servers with field TTLs get one more",
-         *(number(result["commands per hold"]) for result in holds), "`readcost`"),
         cost("10,000 changes per second among 100,000 locks", changes, "ratio"),
         cost("busy cache with `watch`", caches, "ratio_default_watch"),
-        cost("busy cache with `watch --match 'lock:*'`", caches, "ratio_watch_with_pattern"),
-        cost("busy cache with a bare subscriber to all keys, which reads nothing", caches, "ratio_bare_subscriber"),
-        ("Three-second holds with ordinary names that `watch` saw on the busy cache",
-         *(f"{result['share of the ordinarily named holds that were seen']:.0%}" for result in caches), "`servercost`"))
+        cost("busy cache with `watch --match 'lock:*'`", caches, "ratio_watch_with_pattern"))
 
 
 BLOCKS = {
     block.__name__.replace("_", "-"): block
-    for block in (machine, listing_times, listing, diagnosis, window_under_load, window, watching, recording,
-                  lock_operations, overhead_of_list, overhead_of_watch)
+    for block in (machine, listing_times, listing, diagnosis, window_under_load, window, watching, lock_operations,
+                  overhead_of_list, overhead_of_watch)
 }
 
 
@@ -288,7 +252,7 @@ def headlines(run: Run) -> dict[str, dict[str, str]]:
     """For each README, the result in the table row with each label."""
     socket, link = (number(result["list_s"]) for result in scans(run))
     release = number(run.result("batch", "batch release", locks=200)["release_ms"] / 1000)
-    percent = number(run.result("recording", "flight recorder")["R1 percent of a core at 10 000 events/s"])
+    percent = number(run.result("record", "record")["percent_of_core"])
     return {
         "README.md": {
             "Finding 100 locks among 1 million keys": f"{socket} s; {link} s over a 30 ms link",

@@ -77,6 +77,13 @@ class TablesTest(ScriptTest):
         self.assertIn("| 10 s; 5.6 s over a 30 ms link |", english)
         self.assertIn("| 10 秒；往返时间为 30 毫秒时 5.6 秒 |", chinese)
 
+    def test_the_cost_of_recording_is_that_of_the_command(self):
+        self.assertEqual(self.generate(sample()).returncode, 0)
+
+        manual, english, _ = self.pages()
+        self.assertIn("| 25% of a core; 9,100 events per second recorded, at 20 bytes each | `record` |", manual)
+        self.assertIn("| 25% of a core |", english)
+
     def test_a_missing_figure_changes_no_file(self):
         document = sample()
         result = document["benchmarks"]["list"]["results"][0]
@@ -103,7 +110,7 @@ class TablesTest(ScriptTest):
         commands = runner.known_commands()
         for name, benchmark in sample()["benchmarks"].items():
             self.assertNotIn(name, runner.ONLY_BY_NAME)
-            source = (HERE / f"bench_{commands[name].program}.cpp").read_text("utf-8")
+            source = next(HERE.glob(f"bench_{commands[name].program}.*")).read_text("utf-8")
             literals = set(re.findall(r'"((?:[^"\\\n]|\\.)*)"', source))
             for result in benchmark["results"]:
                 keys = {result["bench"], *result, *(goal["what"] for goal in result["goals"])} - {"bench", "goals"}
