@@ -62,6 +62,9 @@ install(FILES systemd/lockscope.sysusers DESTINATION lib/sysusers.d RENAME locks
 install(FILES systemd/lockscope-record.service DESTINATION lib/systemd/user)
 set(launchers "lib/systemd/system/lockscope-record@.service" lib/systemd/user/lockscope-record.service)
 
+# For scripts that read --json: docs/reference/json.md.
+install(FILES output.schema.json DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope")
+
 if(LOCKSCOPE_GUI)
     file(GLOB icons CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" icons/*.svg)
     list(REMOVE_ITEM icons icons/recording-file.svg) # the desktop's

@@ -152,6 +152,7 @@ void InstallTest::everyFileIsThere_data()
     row("share/fish/vendor_completions.d/lockscope-cli.fish");
     row("share/lockscope/prometheus-rules.yml");
     row("share/lockscope/grafana-dashboard.json");
+    row("share/lockscope/output.schema.json");
     row("lib/systemd/system/lockscope-record@.service");
     row("lib/systemd/user/lockscope-record.service");
     row("lib/sysusers.d/lockscope.conf");

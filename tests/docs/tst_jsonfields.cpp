@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "docs/jsontypes.h"
+#include "docs/jsonschemacheck.h"
 #include "reports/audittext.h"
 #include "reports/lockjson.h"
 #include "support/buildpaths.h"
@@ -11,7 +11,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QSet>
 
 #include <algorithm>
 #include <csignal>
@@ -24,75 +23,18 @@ namespace {
 
 constexpr int longWait = 30000;
 
-/// Whose names are data: of masters, of severities, of what a token may tell. A fact sheet has a table of its own.
-const QSet<QString> openFields { QStringLiteral("votes"), QStringLiteral("counts"), QStringLiteral("owner"),
-    QStringLiteral("facts") };
-/// What stands in it is told once, under Errors.
-const QString errorField = QStringLiteral("error");
-
-/// A field that stands in a table, with all words in code in its row: the names of what it holds are among them.
-using JsonTable = QMap<QString, QSet<QString>>;
-
-QStringList wordsInCode(const QString& text)
+QJsonObject shippedSchema()
 {
-    static const QRegularExpression code(QStringLiteral("`([^`]+)`"));
-    QStringList words;
-    auto matches = code.globalMatch(text);
-    while (matches.hasNext())
-        words += matches.next().captured(1);
-    return words;
+    return QJsonDocument::fromJson(fileContents(sourceDir("/resources/output.schema.json"))).object();
 }
 
-/// The tables of fields of docs/reference/json.md, by the heading above each.
-QMap<QString, JsonTable> readTables()
+/// The name of the definition for a command line: the command, and the option that changes its output.
+QString definitionOf(const QString& line)
 {
-    QFile page(sourceDir("/docs/reference/json.md"));
-    QMap<QString, JsonTable> tables;
-    if (!page.open(QIODevice::ReadOnly))
-        return tables;
-    QString heading;
-    bool isOfFields = false;
-    for (const QString& line : QString::fromUtf8(page.readAll()).split(u'\n')) {
-        if (line.startsWith(u'#'))
-            heading = line.section(u' ', 1);
-        isOfFields = line.startsWith(QLatin1StringView("| field |")) || (isOfFields && line.startsWith(u'|'));
-        if (!isOfFields)
-            continue;
-        const QStringList words = wordsInCode(line);
-        for (const QString& field : wordsInCode(line.section(u'|', 1, 1)))
-            tables[heading][field] = QSet<QString>(words.begin(), words.end());
-    }
-    return tables;
-}
-
-/// `key_base64` stands in the place of `key`.
-QString plainName(QString name)
-{
-    const QLatin1StringView suffix("_base64");
-    if (name.endsWith(suffix))
-        name.chop(suffix.size());
-    return name;
-}
-
-/// All that may stand in a field: what its row names, and what the rows of those say that have one.
-QSet<QString> wordsOf(const JsonTable& table, const QString& field)
-{
-    QSet<QString> words = table.value(field);
-    for (const QString& word : table.value(field))
-        words += table.value(word);
-    return words;
-}
-
-void addNames(QSet<QString>& names, const QJsonValue& value)
-{
-    for (const QJsonValue& item : value.toArray())
-        addNames(names, item);
-    const QJsonObject object = value.toObject();
-    for (auto field = object.begin(); field != object.end(); ++field) {
-        names += plainName(field.key());
-        if (!openFields.contains(field.key()) && field.key() != errorField)
-            addNames(names, field.value());
-    }
+    static const QRegularExpression variant(QStringLiteral(" --(at|compare|dry-run|incidents|report|stats|verify)\\b"));
+    const QString command = line.startsWith(u"extend") ? QStringLiteral("acquire") : line.section(u' ', 0, 0);
+    const QRegularExpressionMatch option = variant.match(line);
+    return option.hasMatch() ? QString(command + u'-' + option.captured(1)) : command;
 }
 
 QList<QJsonObject> objectsIn(const QJsonObject& document, const char* name)
@@ -103,26 +45,18 @@ QList<QJsonObject> objectsIn(const QJsonObject& document, const char* name)
     return objects;
 }
 
-QJsonObject without(QJsonObject object, const QStringList& fields)
-{
-    for (const QString& field : fields)
-        object.remove(field);
-    return object;
-}
-
-QString jsonReferenceText() { return QString::fromUtf8(fileContents(sourceDir("/docs/reference/json.md"))); }
-
 } // namespace
 
-/// The tables of docs/reference/json.md and what the program prints: no field without its row, and no row without its
-/// field.
+/// The shipped schema describes every field that the program prints, and its main definitions have no other fields.
 class JsonFieldsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void tableAndOutputAgree_data();
-    void tableAndOutputAgree();
-    void fieldsHaveTheirDocumentedTypes();
+    void schemaDescribesTheOutput();
+    void describedFieldsArePrinted_data();
+    void describedFieldsArePrinted();
+    void wrongDocumentsAreRejected_data();
+    void wrongDocumentsAreRejected();
     void samplesShowPrintedFields();
 
 private:
@@ -140,9 +74,7 @@ private:
     std::unique_ptr<CliFixture> m_cli;
     std::vector<std::unique_ptr<SandboxServer>> m_masters;
     QStringList m_group; ///< the options that name all masters
-    QMap<QString, JsonTable> m_tables;
-    QMap<QString, QList<QJsonObject>> m_printed; ///< by the heading of the table
-    QList<TypedField> m_fields; ///< of everything that was printed
+    JsonSchemaCheck m_printed { shippedSchema() };
 };
 
 QList<QJsonObject> JsonFieldsTest::lines(const QString& line, const QStringList& more)
@@ -153,7 +85,7 @@ QList<QJsonObject> JsonFieldsTest::lines(const QString& line, const QStringList&
     QList<QJsonObject> documents = whole.isEmpty() ? result.lines() : QList<QJsonObject> { whole };
 
     for (const QJsonObject& document : std::as_const(documents))
-        m_fields += typedFieldsOf(line.section(u' ', 0, 0), document);
+        m_printed.check(definitionOf(line), document);
     return documents;
 }
 
@@ -162,57 +94,45 @@ void JsonFieldsTest::look()
     m_cli->ask({ "SET", "lock:a", "4711@host", "PX", "600000" });
     m_cli->ask({ "SET", "lock:settings", "{\"a\":1}", "PX", "600000" });
     m_cli->ask({ "SET", "rueidislock:0:run", QByteArray(24, '\x81'), "PX", "600000" });
-    const QJsonObject list = ask(QStringLiteral("list --possible"));
-    m_printed[QStringLiteral("A lock")] = objectsIn(list, "locks");
-    m_printed[QStringLiteral("The server")] = { list.value(QLatin1StringView("server")).toObject() };
-    const QStringList own { QStringLiteral("locks"), QStringLiteral("server") };
-    const QStringList coverage { QStringLiteral("complete"), QStringLiteral("blind_spots") };
-    m_printed[QStringLiteral("Coverage")] = { without(list, without(list, coverage).keys()) };
-    m_printed[QStringLiteral("What the list leaves out")] = { without(list, own + coverage) };
-    const QStringList ofLocks = m_tables.value(QStringLiteral("A lock")).keys();
-    m_printed[QStringLiteral("show")] = { without(ask(QStringLiteral("show lock:a")), ofLocks) };
-    const QStringList shared = m_tables.value(QStringLiteral("What the list leaves out")).keys()
-        + QStringList { own.last(), coverage.last() };
-    m_printed[QStringLiteral("discover")] = { without(ask(QStringLiteral("discover")), shared) };
-    m_printed[QStringLiteral("doctor")] = { without(ask(QStringLiteral("doctor")), coverage) };
-    m_printed[QStringLiteral("families")] = { ask(QStringLiteral("families")) };
-    m_printed[QStringLiteral("wait")] = { without(ask(QStringLiteral("wait lock:free --for 1s")), coverage) };
+    for (const char* line :
+        { "list --possible", "show lock:a", "discover", "doctor", "families", "wait lock:free --for 1s" })
+        QVERIFY2(!ask(QString::fromLatin1(line)).isEmpty(), line);
+
+    const CliResult missing = m_cli->run(QStringLiteral("show lock:free --json").split(u' '));
+    m_printed.check(QStringLiteral("error-details"), missing.error());
 }
 
 void JsonFieldsTest::actOnOne()
 {
-    QList<QJsonObject>& taken = m_printed[QStringLiteral("acquire, extend")];
-    taken += ask(QStringLiteral("acquire lock:own --ttl 600000 --token T"));
-    taken += ask(QStringLiteral("extend lock:own --ttl 600000 --token T"));
+    ask(QStringLiteral("acquire lock:own --ttl 600000 --token T"));
+    ask(QStringLiteral("extend lock:own --ttl 600000 --token T"));
     const QStringList why { QStringLiteral("--reason"), QStringLiteral("it hangs") };
-    m_printed[QStringLiteral("--dry-run")]
-        += objectsIn(ask(QStringLiteral("force-release lock:a --any-token --dry-run"), why), "targets");
-    const QString takeOver = QStringLiteral("force-release lock:a --any-token --yes --act take-over --ttl 600000");
-    m_printed[QStringLiteral("force-release")] += objectsIn(ask(takeOver, why), "results");
+    ask(QStringLiteral("force-release lock:a --any-token --dry-run"), why);
+    ask(QStringLiteral("force-release lock:a --any-token --yes --act take-over --ttl 600000"), why);
+
     // Takes a cluster, and a lock over several of its slots.
     ForceReleaseResult partly;
     partly.left = { "lock:other-slot" };
-    m_printed[QStringLiteral("force-release")] += QJsonDocument::fromJson(releaseResultToJson(partly)).object();
+    m_printed.check(QStringLiteral("release-result"), QJsonDocument::fromJson(releaseResultToJson(partly)).object());
 }
 
 void JsonFieldsTest::actOnAGroup()
 {
-    m_printed[QStringLiteral("acquire, extend")]
-        += askGroup(QStringLiteral("acquire lock:group --ttl 600000 --token T"));
+    askGroup(QStringLiteral("acquire lock:group --ttl 600000 --token T"));
     const QStringList why { QStringLiteral("--reason"), QStringLiteral("it hangs") };
-    m_printed[QStringLiteral("--dry-run")]
-        += objectsIn(askGroup(QStringLiteral("force-release lock:group --any-token --dry-run"), why), "targets");
+    askGroup(QStringLiteral("force-release lock:group --any-token --dry-run"), why);
     const QList<QJsonObject> ended
         = objectsIn(askGroup(QStringLiteral("force-release lock:group --any-token --yes"), why), "results");
     QCOMPARE(ended.size(), 1);
-    m_printed[QStringLiteral("force-release")] += ended;
+
     const int id = ended.first().value(QLatin1StringView("audit_id")).toInt();
-    m_printed[QStringLiteral("restore")] = { askGroup(QStringLiteral("restore %1 --yes").arg(id)) };
+    askGroup(QStringLiteral("restore %1 --yes").arg(id));
     RestoreResult unprotected;
     unprotected.caution = QStringLiteral("the holder may have stopped renewing");
-    m_printed[QStringLiteral("restore")] += QJsonDocument::fromJson(restoreResultToJson(unprotected)).object();
-    m_printed[QStringLiteral("audit")] = lines(QStringLiteral("audit"));
-    m_printed[QStringLiteral("audit --verify")] = { ask(QStringLiteral("audit --verify")) };
+    m_printed.check(QStringLiteral("restore"), QJsonDocument::fromJson(restoreResultToJson(unprotected)).object());
+
+    lines(QStringLiteral("audit"));
+    ask(QStringLiteral("audit --verify"));
 }
 
 /// What was there, and a gap.
@@ -229,9 +149,9 @@ void JsonFieldsTest::watch()
     QTRY_VERIFY_WITH_TIMEOUT(hasSaid("gap"), longWait);
     ::kill(pid_t(watch->processId()), SIGINT);
     (void)CliFixture::finish(*watch);
-    m_printed[QStringLiteral("watch")] = CliResult { 0, out, {} }.lines();
-    for (const QJsonObject& event : std::as_const(m_printed[QStringLiteral("watch")]))
-        m_fields += typedFieldsOf(QStringLiteral("watch"), event);
+    const QList<QJsonObject> events = CliResult { 0, out, {} }.lines();
+    for (const QJsonObject& event : events)
+        m_printed.check(QStringLiteral("watch"), event);
 }
 
 void JsonFieldsTest::record()
@@ -239,17 +159,13 @@ void JsonFieldsTest::record()
     const QString file = m_cli->path(QStringLiteral("flight"));
     const auto recorder = m_cli->start({ QStringLiteral("record"), QStringLiteral("--out"), file });
     const QStringList from { QStringLiteral("--in"), file };
-    const auto holds = [&](const QString& command, const char* field) {
-        QList<QJsonObject> all = lines(command, from);
-        all.removeIf([field](const QJsonObject& line) { return !line.contains(QLatin1StringView(field)); });
-        return all;
+    const auto hasHold = [&] {
+        return std::ranges::any_of(
+            lines(QStringLiteral("history"), from), [](const QJsonObject& line) { return line.contains(u"key"); });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(!holds(QStringLiteral("history"), "key").isEmpty(), longWait);
-    m_printed[QStringLiteral("history")] = holds(QStringLiteral("history"), "key");
-    m_printed[QStringLiteral("history --stats")] = holds(QStringLiteral("history --stats"), "name");
-    const QStringList asNow = m_tables.value(QStringLiteral("What the list leaves out")).keys()
-        + QStringList { QStringLiteral("locks"), QStringLiteral("server"), QStringLiteral("blind_spots") };
-    m_printed[QStringLiteral("list --at")] = { without(ask(QStringLiteral("list --at now"), from), asNow) };
+    QTRY_VERIFY_WITH_TIMEOUT(hasHold(), longWait);
+    lines(QStringLiteral("history --stats"), from);
+    ask(QStringLiteral("list --at now"), from);
     ::kill(pid_t(recorder->processId()), SIGINT);
     (void)CliFixture::finish(*recorder);
 }
@@ -291,14 +207,13 @@ void JsonFieldsTest::readOtherReports()
     for (const QString& line : { QStringLiteral("force-release lock:old --any-token --yes --reason test --report"),
              QStringLiteral("stress --duration 2s --clients 2 --ttl 200ms --fault pause-client:every=500ms --out") }) {
         (void)m_cli->run(line.split(u' ') << file);
-        m_fields += typedFieldsOf(line.section(u' ', 0, 0), QJsonDocument::fromJson(fileContents(file)).object());
+        m_printed.check(definitionOf(line), QJsonDocument::fromJson(fileContents(file)).object());
         QVERIFY2(QFile::remove(file), qPrintable(line));
     }
 }
 
 void JsonFieldsTest::initTestCase()
 {
-    m_tables = readTables();
     m_cli = std::make_unique<CliFixture>(cliPath());
     for (int i = 0; i < 3; ++i) {
         auto server = SandboxServer::start();
@@ -315,74 +230,81 @@ void JsonFieldsTest::initTestCase()
     readOtherReports();
 }
 
-void JsonFieldsTest::tableAndOutputAgree_data()
+void JsonFieldsTest::schemaDescribesTheOutput()
 {
-    QTest::addColumn<QString>("heading");
-    for (const QString& heading : m_tables.keys())
-        QTest::newRow(qPrintable(heading)) << heading;
-    QVERIFY(m_tables.size() > 10);
+    QVERIFY2(m_printed.faults().isEmpty(), qPrintable(m_printed.faults().join(u'\n')));
 }
 
-void JsonFieldsTest::tableAndOutputAgree()
+void JsonFieldsTest::describedFieldsArePrinted_data()
 {
-    QFETCH(const QString, heading);
-    JsonTable unseen = m_tables.value(heading);
-    const QList<QJsonObject> printed = m_printed.value(heading);
-    QVERIFY2(!printed.isEmpty(), "the test has no output for this table");
-    QSet<QString> faults;
-    for (const QJsonObject& document : printed) {
-        for (auto field = document.begin(); field != document.end(); ++field) {
-            const QString name = plainName(field.key());
-            unseen.remove(name);
-            if (!m_tables.value(heading).contains(name)) {
-                faults += name + QStringLiteral(" has no row");
-                continue;
-            }
-            QSet<QString> inner;
-            if (!openFields.contains(name) && name != errorField)
-                addNames(inner, field.value());
-            for (const QString& missing : inner - wordsOf(m_tables.value(heading), name))
-                faults += QStringLiteral("%1 is not named in the row of %2").arg(missing, name);
-        }
-    }
-    for (const QString& field : unseen.keys())
-        faults += field + QStringLiteral(" has a row and is never printed");
-    QStringList sorted = faults.values();
-    sorted.sort();
-    QVERIFY2(faults.isEmpty(), qPrintable(sorted.join(QStringLiteral("; "))));
+    QTest::addColumn<QString>("definition");
+    QTest::addColumn<QString>("rareFields"); // which need a situation that this test does not create
+    const auto row = [](const char* definition, const char* rareFields = "") {
+        QTest::newRow(definition) << QString::fromLatin1(definition) << QString::fromLatin1(rareFields);
+    };
+
+    for (const char* definition : { "acquire", "audit", "audit-verify", "contention-figures", "coverage", "discover",
+             "doctor", "error-details", "fact-sheet", "families", "group", "history-stats", "list", "omissions",
+             "release-result", "release-target", "restore", "server", "show", "trace", "wait" })
+        row(definition);
+    row("diagnose", "actions incidents timeline");
+    row("history", "announced origin overlap restorer token_prefix");
+    row("list-at", "filters");
+    row("lock", "token_fingerprint token_prefix");
+    row("problem", "origin remembered");
+    row("watch", "announcement count ended forced_by loss others_remain token_fingerprint total unread");
 }
 
-void JsonFieldsTest::fieldsHaveTheirDocumentedTypes()
+void JsonFieldsTest::describedFieldsArePrinted()
 {
-    const DocumentedTypes documented(jsonReferenceText());
-    QStringList faults;
-    for (const TypedField& field : std::as_const(m_fields)) {
-        if (!field.type.isEmpty() && field.type != documented.typeOf(field.path))
-            faults += QStringLiteral("%1 has the type %2").arg(field.path, field.type);
-    }
+    QFETCH(const QString, definition);
+    QFETCH(const QString, rareFields);
+    QVERIFY(shippedSchema().value(u"$defs").toObject().contains(definition));
 
-    faults.removeDuplicates();
-    QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    QStringList unseen = m_printed.unseenFieldsOf(definition);
+    unseen.removeIf([&](const QString& field) { return rareFields.split(u' ').contains(field); });
+    QCOMPARE(unseen, QStringList());
+}
+
+void JsonFieldsTest::wrongDocumentsAreRejected_data()
+{
+    QTest::addColumn<QByteArray>("document");
+    QTest::addColumn<QString>("fault");
+    const auto row = [](const char* document, const char* fault) {
+        QTest::newRow(fault) << QByteArray(document) << QString::fromLatin1(fault);
+    };
+
+    row(R"({"locks": [{"color": "red"}]})", "list.locks.color is not in the schema");
+    row(R"({"locks": [{"ttl_ms": "5"}]})", "list.locks.ttl_ms has the type string");
+    row(R"({"taken_at": "yesterday"})", "list.taken_at has another format");
+}
+
+void JsonFieldsTest::wrongDocumentsAreRejected()
+{
+    QFETCH(const QByteArray, document);
+    QFETCH(const QString, fault);
+
+    JsonSchemaCheck wrong(shippedSchema());
+    wrong.check(QStringLiteral("list"), QJsonDocument::fromJson(document).object());
+    QCOMPARE(wrong.faults(), QStringList(fault));
 }
 
 void JsonFieldsTest::samplesShowPrintedFields()
 {
     static const QRegularExpression block(QStringLiteral("```json sample=(\\S+)\n([^`]*)```"));
-    const QString page = jsonReferenceText();
-    const DocumentedTypes documented(page);
+    const QString page = QString::fromUtf8(fileContents(sourceDir("/docs/reference/json.md")));
 
     auto samples = block.globalMatch(page);
     QVERIFY(samples.hasNext());
     while (samples.hasNext()) {
         const QRegularExpressionMatch sample = samples.next();
-        const QJsonObject document = QJsonDocument::fromJson(sample.captured(2).toUtf8()).object();
-        const QList<TypedField> fields = typedFieldsOf(sample.captured(1), document);
-        QVERIFY2(!fields.isEmpty(), qPrintable(sample.captured(1)));
+        JsonSchemaCheck shown(shippedSchema());
+        shown.check(sample.captured(1), QJsonDocument::fromJson(sample.captured(2).toUtf8()).object());
 
-        for (const TypedField& field : fields) {
-            QVERIFY2(std::ranges::count(m_fields, field.path, &TypedField::path) > 0, qPrintable(field.path));
-            QVERIFY2(field.type.isEmpty() || field.type == documented.typeOf(field.path), qPrintable(field.path));
-        }
+        QVERIFY2(!shown.paths().isEmpty(), qPrintable(sample.captured(1)));
+        QCOMPARE(shown.faults(), QStringList());
+        for (const QString& path : shown.paths())
+            QVERIFY2(m_printed.paths().contains(path), qPrintable(path));
     }
 }
 
