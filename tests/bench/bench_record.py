@@ -8,7 +8,6 @@ Each change acquires or releases one of 20,000 locks. The result has the format 
 import json
 import os
 import random
-import signal
 import socket
 import subprocess
 import sys
@@ -74,7 +73,7 @@ def measure(cli: str, folder: Path, address: Path) -> dict[str, object]:
             time.sleep(CATCH_UP_SECONDS)
             used = cpu_seconds(recorder.pid) - before
         finally:
-            recorder.send_signal(signal.SIGINT)
+            recorder.terminate()
         summary = json.loads(recorder.communicate()[0])
 
     rate = summary["events"] / seconds
