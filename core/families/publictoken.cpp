@@ -9,6 +9,7 @@
 #include "families/model/ownerhints.h"
 #include "families/secretvalue.h"
 #include "locks/names/credentialname.h"
+#include "locks/names/namequery.h"
 #include "locks/names/namewords.h"
 
 #include <QRegularExpression>
@@ -37,7 +38,9 @@ bool mayGuardCode(FamilyId family, const QByteArray& key)
 
     const NameSense name = nameSenseOf(key);
     const bool namesWork = name.endsInActivity || name.endsInOperation || name.endsInExclusion;
-    return (name.ofSecret || name.ofSignIn) && !namesWork;
+    // The topic of secrets also has `id` and `index`, under which a long number is an ordinary process ID.
+    static const NameQuery token("token");
+    return (name.ofSignIn || token.fit(key) == NameFit::Words) && !namesWork;
 }
 
 } // namespace

@@ -786,6 +786,13 @@
             <numerusform>This table is %n minutes old. Click Diagnose to see the current clients.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old.</source>
+        <translation>
+            <numerusform>This table is %n minute old.</numerusform>
+            <numerusform>This table is %n minutes old.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Coverage</name>
@@ -1616,6 +1623,23 @@
         <translation>
             <numerusform>Paused · %Ln change pending</numerusform>
             <numerusform>Paused · %Ln changes pending</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Story</name>
+    <message numerus="yes">
+        <source>The history has %Ln holds.</source>
+        <translation>
+            <numerusform>The history has %Ln hold.</numerusform>
+            <numerusform>The history has %Ln holds.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln holds expired.</source>
+        <translation>
+            <numerusform>%Ln hold expired.</numerusform>
+            <numerusform>%Ln holds expired.</numerusform>
         </translation>
     </message>
 </context>

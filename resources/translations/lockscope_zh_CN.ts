@@ -4818,6 +4818,14 @@
             <numerusform>另有 %n 次持有因释放或淘汰而结束。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 has no TTL, but is too recent to judge.</source>
+        <translation>%1 没有 TTL，但时间太短，尚无法判断。</translation>
+    </message>
+    <message>
+        <source>Locks like %1 have no TTL, but are too recent to judge.</source>
+        <translation>类似 %1 的锁没有 TTL，但时间太短，尚无法判断。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -5893,10 +5901,6 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>probably</source>
-        <translation>可能有</translation>
-    </message>
-    <message>
         <source>clients keep accessing the key</source>
         <translation>客户端在不断访问该键</translation>
     </message>
@@ -6121,6 +6125,10 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>held by %1</source>
         <translation>由 %1 持有</translation>
+    </message>
+    <message>
+        <source>probably at least 1</source>
+        <translation>可能至少 1 个</translation>
     </message>
 </context>
 <context>
@@ -11889,6 +11897,16 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>此表是 %n 分钟前的数据。点击“诊断”可查看当前的客户端。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Check whether this client is slow. The trace was too short to confirm that.</source>
+        <translation>请检查该客户端是否较慢。追踪时间太短，无法确认这一点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old.</source>
+        <translation>
+            <numerusform>此表是 %n 分钟前的数据。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -16691,6 +16709,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Usual: %1</source>
         <translation>通常：%1</translation>
     </message>
+    <message>
+        <source>Letters such as A stand for tokens.</source>
+        <translation>A 等字母代表令牌。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldSteps</name>
@@ -17353,10 +17375,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>probably</source>
-        <translation>可能有</translation>
-    </message>
-    <message>
         <source>none seen</source>
         <translation>未发现</translation>
     </message>
@@ -17399,6 +17417,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>probably at least 1</source>
+        <translation>可能至少 1 个</translation>
     </message>
 </context>
 <context>
@@ -25637,14 +25659,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此时段内没有录制到持有。</translation>
     </message>
     <message>
-        <source>%1 at %2: %3.</source>
-        <translation>%1（%2）：%3。</translation>
-    </message>
-    <message>
-        <source>Recorded holds: %L1. Expired: %L2.</source>
-        <translation>已录制的持有：%L1。过期：%L2。</translation>
-    </message>
-    <message>
         <source>client %1</source>
         <translation>客户端 %1</translation>
     </message>
@@ -25703,6 +25717,38 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Events</source>
         <translation>事件</translation>
+    </message>
+    <message>
+        <source>%1 was already held at %2.</source>
+        <translation>%1 在 %2 已被持有。</translation>
+    </message>
+    <message>
+        <source>%1 was acquired at %2.</source>
+        <translation>%1 于 %2 被获取。</translation>
+    </message>
+    <message>
+        <source>%1 was released at %2.</source>
+        <translation>%1 于 %2 被释放。</translation>
+    </message>
+    <message>
+        <source>%1 expired at %2.</source>
+        <translation>%1 于 %2 过期。</translation>
+    </message>
+    <message>
+        <source>%1 changed at %2: %3.</source>
+        <translation>%1 于 %2 发生变化：%3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln holds.</source>
+        <translation>
+            <numerusform>历史中有 %Ln 次持有。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln holds expired.</source>
+        <translation>
+            <numerusform>%Ln 次持有已过期。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -28555,18 +28601,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>运行在以下故障结束之前就已结束：%1。在此之前没有出现违规。请延长运行时间以测试恢复过程。</translation>
     </message>
     <message>
-        <source>The work is printed after the release</source>
-        <translation>工作在释放之后才输出</translation>
-    </message>
-    <message>
-        <source>The lock may not cover the work, because the program releases it before that line.</source>
-        <translation>程序在输出该行之前就释放了锁，因此锁可能没有覆盖这项工作。</translation>
-    </message>
-    <message>
-        <source>Wait for the work before the release, or match a line that is printed during the hold.</source>
-        <translation>请等工作完成后再释放，或匹配持有期间输出的一行。</translation>
-    </message>
-    <message>
         <source>The lock has no TTL, and no run was seen to take it over from a live holder.</source>
         <translation>该锁没有 TTL，也未发现任何运行从存活的持有者手中接管它。</translation>
     </message>
@@ -28655,10 +28689,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>有一条命令未将 %1 声明为它的键，却修改了这把锁，因此实验室无法测试该命令。请通过 KEYS 把锁传给每个脚本。</translation>
     </message>
     <message>
-        <source>The program sends it only after an error, when another run may hold %1.</source>
-        <translation>程序只在出错后发送该命令，而此时 %1 可能由另一次运行持有。</translation>
-    </message>
-    <message>
         <source>A refusal does not stop the program</source>
         <translation>被拒绝后程序没有停止</translation>
     </message>
@@ -28681,10 +28711,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holders can share a token</source>
         <translation>多个持有者可能使用同一个令牌</translation>
-    </message>
-    <message>
-        <source>Two runs wrote the same token, because only a time tells holders apart.</source>
-        <translation>两次运行写入了相同的令牌，因为持有者之间只靠时间区分。</translation>
     </message>
     <message>
         <source>Any run can change the key</source>
@@ -28745,6 +28771,26 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>If &quot;%1&quot; shows the work, pass it to %2.</source>
         <translation>如果“%1”表示工作已完成，请将它传给 %2。</translation>
+    </message>
+    <message>
+        <source>The work is printed outside the hold</source>
+        <translation>工作在持有期间之外输出</translation>
+    </message>
+    <message>
+        <source>The lock may not cover the work, because the program acquires it after that line, or releases it before that line.</source>
+        <translation>程序在输出该行之后才获取锁，或在输出该行之前就释放了锁，因此锁可能没有覆盖这项工作。</translation>
+    </message>
+    <message>
+        <source>Do all of the work during the hold, or match a line that is printed only during the hold.</source>
+        <translation>请在持有期间完成全部工作，或匹配只在持有期间输出的一行。</translation>
+    </message>
+    <message>
+        <source>The program sends it only after an error or in another rare case, when another run may hold %1.</source>
+        <translation>程序只在出错后或其他少见情况下发送该命令，而此时 %1 可能由另一次运行持有。</translation>
+    </message>
+    <message>
+        <source>Only a time tells holders apart, so two runs can write the same token.</source>
+        <translation>持有者之间只靠时间区分，因此两次运行可能写入相同的令牌。</translation>
     </message>
 </context>
 <context>
@@ -29753,8 +29799,84 @@ To declare what is normal for some keys, add lines like these to
         <translation>更早的条目：%1。</translation>
     </message>
     <message>
-        <source>%1 expired, and was acquired again within %2.</source>
-        <translation>%1 已过期，并在 %2内被再次获取。</translation>
+        <source>%1 expired instead of being released, and was acquired again within %2.</source>
+        <translation>%1 未被释放而是过期了，并在 %2 内被再次获取。</translation>
+    </message>
+    <message>
+        <source>%1 force-released %2.</source>
+        <translation>%1 强制释放了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to force-release %2 (%3).</source>
+        <translation>%1 尝试强制释放 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 acquired %2.</source>
+        <translation>%1 获取了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to acquire %2 (%3).</source>
+        <translation>%1 尝试获取 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 released %2.</source>
+        <translation>%1 释放了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to release %2 (%3).</source>
+        <translation>%1 尝试释放 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 extended %2.</source>
+        <translation>%1 延长了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to extend %2 (%3).</source>
+        <translation>%1 尝试延长 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 restored %2.</source>
+        <translation>%1 恢复了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to restore %2 (%3).</source>
+        <translation>%1 尝试恢复 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 shortened the TTL of %2.</source>
+        <translation>%1 缩短了 %2 的 TTL。</translation>
+    </message>
+    <message>
+        <source>%1 tried to shorten the TTL of %2 (%3).</source>
+        <translation>%1 尝试缩短 %2 的 TTL（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 added a TTL to %2.</source>
+        <translation>%1 为 %2 添加了 TTL。</translation>
+    </message>
+    <message>
+        <source>%1 tried to add a TTL to %2 (%3).</source>
+        <translation>%1 尝试为 %2 添加 TTL（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <translation>%1 接管了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to take over %2 (%3).</source>
+        <translation>%1 尝试接管 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>Waits</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>此前</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
     </message>
 </context>
 <context>
@@ -30668,6 +30790,26 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Other findings</source>
         <translation>其他发现</translation>
+    </message>
+    <message>
+        <source>The capture ends with an error message, so MONITOR stopped early.</source>
+        <translation>捕获内容以错误消息结尾，因此 MONITOR 已提前停止。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running before you force-release the lock, because the holder may renew the lock infrequently.</source>
+        <translation>强制释放该锁之前，请检查持有者是否仍在运行，因为持有者的续期间隔可能较长。</translation>
+    </message>
+    <message>
+        <source>No action is needed if the other clients are standby processes, or may skip their work.</source>
+        <translation>如果其他客户端是备用进程，或者可以跳过其工作，则无需处理。</translation>
+    </message>
+    <message>
+        <source>You hold %1, and other clients have tried to acquire it.</source>
+        <translation>您持有 %1，其他客户端曾尝试获取它。</translation>
+    </message>
+    <message>
+        <source>Release the lock when the other clients may continue.</source>
+        <translation>当其他客户端可以继续时，请释放该锁。</translation>
     </message>
 </context>
 <context>

@@ -38,7 +38,7 @@ private Q_SLOTS:
     void aRandomPartProtectsNoOtherPart();
     void fourToEightDigitsAreSecretUnderAnyName();
     void aLongNumberUnderACredentialsNameIsNoProcess();
-    void anyWordForASecretHidesALongNumber();
+    void theNameOfATokenHidesALongNumber();
 };
 
 void PublicTokenTest::aValueUnderACredentialsName_data()
@@ -188,9 +188,9 @@ void PublicTokenTest::aLongNumberUnderACredentialsNameIsNoProcess()
     QVERIFY(plainTokenOf("lock:otp:bob", "3f2a9c123456:4211"));
 }
 
-void PublicTokenTest::anyWordForASecretHidesALongNumber()
+void PublicTokenTest::theNameOfATokenHidesALongNumber()
 {
-    for (const char* key : { "lock:token:bob", "lock:reset_token:bob", "lock:authToken:bob", "lock:verify:bob" }) {
+    for (const char* key : { "lock:token:bob", "lock:reset_token:bob", "lock:authToken:bob" }) {
         const PublicToken token = plainTokenOf(key, "web-1:730104");
         QVERIFY2(token.fingerprint().isEmpty(), key);
         QCOMPARE(ownerText(token.ownerHints()), u"web-1");
@@ -198,7 +198,8 @@ void PublicTokenTest::anyWordForASecretHidesALongNumber()
             ownerText(plainTokenOf(key, "web-1:730104:0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90").ownerHints()), u"web-1");
         QVERIFY2(plainTokenOf(key, "web-1:4211"), key);
     }
-    QVERIFY(plainTokenOf("lock:token_refresh:7", "web-1:730104"));
+    for (const char* key : { "lock:token_refresh:7", "lock:search-index", "lock:user_id:7" })
+        QVERIFY2(plainTokenOf(key, "web-1:730104"), key);
     QVERIFY(
         PublicToken(FamilyRegistry::instance().byName("phpredis-session"), "PHPREDIS_SESSION:a_LOCK", "web-1|730104"));
 }
