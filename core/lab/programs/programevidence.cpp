@@ -306,10 +306,12 @@ ProgramSteps ProgramTrace::acquisitionsOf(const ProgramKey& key) const
 ProgramWrites ProgramTrace::writesOn(const ProgramKey& key, SteadyTime from) const
 {
     const ProgramSteps all = itemsWhere(steps, [&key](const ProgramStep& step) { return step.mayWrite(key); });
+    const auto* const attempt
+        = findWhere(all, [](const ProgramStep& step) { return step.isConditional || step.followsRead; });
     ProgramWrites writes;
-    QByteArrayList ofAttempt;
+    QByteArrayList ofAttempt = attempt ? attempt->options() : QByteArrayList();
     for (const ProgramStep& step : all) {
-        ofAttempt = step.shape == all.first().shape ? step.options() : ofAttempt;
+        ofAttempt = attempt && step.shape == attempt->shape ? step.options() : ofAttempt;
         const auto isOption = [&](const QByteArray& word) { return word.size() <= 1 || !ofAttempt.contains(word); };
         if (step.sentAt() >= from && !step.setsFirstTtl(key))
             writes.insert(step.verbOn(key) + itemsWhere(step.options(), isOption).join(' '), step);

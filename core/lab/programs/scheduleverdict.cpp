@@ -21,7 +21,11 @@ bool repeatsHoldOfModel(const ScheduleOutcome& outcome, const ProgramKey& key)
     const SteadyTime release = model.between(start).firstReleases().value(key, SteadyTime::max());
     const QSet<QString> activity = model.between(start, release).activityBeside(key);
     const ProgramTrace refused = outcome.trace.between(outcome.metStep().sentAt());
-    return !activity.isEmpty() && refused.acquisitionsOf(key).isEmpty()
+    const auto takesLock = [&key](const ProgramStep& step) {
+        return step.acquires(key) || (step.harms(key) && step.harmToHolder(key) != LockHarm::TtlChanged);
+    };
+    const bool hasHold = std::ranges::any_of(model.steps.mid(outcome.position.index), takesLock);
+    return hasHold && !activity.isEmpty() && refused.acquisitionsOf(key).isEmpty()
         && refused.activityBeside(key).contains(activity);
 }
 

@@ -91,7 +91,7 @@ void CliStressProgramTest::onlyMistakesFail_data()
     row("waits", "", "waits for it");
     row("counted-token finally", "", "no mistake");
     row("timed-token", "", "late_release");
-    row("ttl-later repairs-ttl", "", "interrupted_acquire");
+    row("ttl-later repairs-ttl", "", "no mistake");
     row("outlives-ttl", "", "expired before the program released");
     row("heartbeat", "", "no mistake");
 }
