@@ -4,16 +4,32 @@
 #include "families/familyregistry.h"
 #include "families/model/valuekind.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace lockscope {
 
+namespace {
+
+/// `host=web-3 pid=4242` or `web-3 (pid 4242)`, but not the parameter of a URL.
+bool hasLabeledProcessId(const QByteArray& value)
+{
+    static const QRegularExpression label(
+        QStringLiteral(R"((?:^|[\s,;:|(\[])pid[=: ] ?\d{1,7}\b)"), QRegularExpression::CaseInsensitiveOption);
+    return value.toLower().contains("pid") && QString::fromLatin1(value).contains(label);
+}
+
+} // namespace
+
 bool isTokenOrProcess(const QByteArray& value)
 {
     const ValueSense sense = valueSenseOf(value);
-    const bool isLabeledProcess = sense.kind == ValueKind::Text && value.toLower().contains("pid");
-    if (sense.isUnique() || (sense.kind != ValueKind::Holder && !sense.namesHolder && !isLabeledProcess))
-        return sense.isUnique();
+    const bool isPlainText = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Text;
+    if (sense.isUnique() || (isPlainText && hasLabeledProcessId(value)))
+        return true;
+    if (sense.kind != ValueKind::Holder && !sense.namesHolder)
+        return false;
 
     // isUnique() leaves out records, and a process ID that could be a port.
     const FamilyRegistry& registry = FamilyRegistry::instance();
