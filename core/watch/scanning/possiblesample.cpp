@@ -24,6 +24,14 @@ SteadyTime sampledDeadlineOf(const KeyReading& reading)
     return ttlMs < 0 ? noDeadline : reading.receivedAt + Milliseconds(std::min(ttlMs, maximumTtlMs));
 }
 
+/// A table of names that begin or end alike can fill the sample, so keys without such kin have a reserve.
+bool fitsAmongLoneKeys(qsizetype loneKeys, const KeyCrowds& crowds, const KeyCrowds::Circles& key)
+{
+    constexpr qsizetype reserve = 1000;
+    return loneKeys < PossibleSample::mostLoneKeys
+        || (loneKeys < PossibleSample::mostLoneKeys + reserve && crowds.kinOf(key) <= mostSimilarKeys);
+}
+
 /// Sets what the latest reading says of the key, apart from its times.
 void describePossibleLock(PossibleLock& key, const LockLook& look)
 {
@@ -139,7 +147,7 @@ void PossibleSample::insert(Entry entry)
         return insertIntoCrowd(std::move(entry));
 
     entry.lock.nameSuggestsData = !mayNameUsedLock(entry.lock.key) || mayNameSecret(entry.lock.key);
-    if (m_entries.size() - m_crowdedKeys >= mostLoneKeys)
+    if (!fitsAmongLoneKeys(m_entries.size() - m_crowdedKeys, m_crowds, entry.circles))
         return;
 
     const bool hasMadeCrowd = m_crowds.add(entry.circles);
@@ -210,9 +218,11 @@ PossibleSample::Entry PossibleSample::take(size_t id)
 
 bool PossibleSample::hasRoomFor(QByteArrayView key) const
 {
-    if (m_crowds.crowdOf(KeyCrowds::circlesOf(key)) != 0)
+    const KeyCrowds::Circles circles = KeyCrowds::circlesOf(key);
+    if (m_crowds.crowdOf(circles) != 0)
         return false;
-    return m_entries.size() - m_crowdedKeys < mostLoneKeys || m_entries.contains(sampleIdOf(key));
+    return fitsAmongLoneKeys(m_entries.size() - m_crowdedKeys, m_crowds, circles)
+        || m_entries.contains(sampleIdOf(key));
 }
 
 bool PossibleSample::isOnlyByValue(QByteArrayView key) const

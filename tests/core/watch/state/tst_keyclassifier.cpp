@@ -66,6 +66,7 @@ private Q_SLOTS:
     void aCrowdIsData();
     void aCrowdDisplacesNoLoneKey();
     void aSharedPrefixMakesNoCrowd();
+    void aFullSampleAdmitsAKeyWithoutKin();
     void keysThatHaveGoneMakeNoCrowd();
     void possibleLocksAreRanked();
     void aLockWithoutItsTtlIsCountedAndCanBeShown();
@@ -163,6 +164,17 @@ void KeyClassifierTest::aSharedPrefixMakesNoCrowd()
         tenants.read("tenant:" + wordNumber(i) + ':' + wordNumber(i + 1));
     tenants.read("weekly-report");
     QCOMPARE(tenants.sample().constFirst(), "weekly-report");
+}
+
+void KeyClassifierTest::aFullSampleAdmitsAKeyWithoutKin()
+{
+    ScannedKeys keys;
+    for (int i = 0; i < PossibleSample::mostLoneKeys + 100; ++i)
+        keys.read("myapp:" + wordNumber(i / 15) + ':' + wordNumber(i / 15) + wordNumber(i % 15));
+    QCOMPARE(keys.sample().size(), PossibleSample::mostLoneKeys);
+
+    keys.read("weekly-report");
+    QCOMPARE(keys.sample().constFirst(), "weekly-report");
 }
 
 void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
