@@ -415,7 +415,9 @@ void LockTableView::Private::paintEmptyText()
     const int flags = Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap;
     const QRect title = QFontMetrics(titleFont).boundingRect(area, flags, emptyTitle);
     const QRect detail = q->fontMetrics().boundingRect(area, flags, emptyDetail);
-    const int top = area.top() + std::max(0, (area.height() - title.height() - detail.height() - 8) * 2 / 5);
+    const int spare = area.height() - title.height() - detail.height() - 8;
+    const int top
+        = area.top() + (spare >= 0 ? spare * 2 / 5 : std::max(spare / 2, -24)); // a low table uses its margins
     painter.setPen(q->palette().color(QPalette::Text));
     painter.setFont(titleFont);
     painter.drawText(QRect(area.left(), top, area.width(), title.height()), flags, emptyTitle);

@@ -108,8 +108,10 @@ void TableControl::buildOffers()
     row->addStretch();
     auto* layout = new QVBoxLayout(m_view->viewport());
     constexpr int linesOfEmptyText = 8; // which the view centers by the same proportions
+    // Unlike a spacer, a margin does not shrink, so a low table hides the buttons instead of its text.
+    const QMargins aboveButtons(0, linesOfEmptyText * m_view->fontMetrics().height(), 0, 0);
+    layout->setContentsMargins(layout->contentsMargins() + aboveButtons);
     layout->addStretch(2);
-    layout->addSpacing(linesOfEmptyText * m_view->fontMetrics().height());
     addParts(layout, { row, boxStretch(3) });
 }
 

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void cleanup() { m_fixture.reset(); }
     void theEmptyTableOffersIt();
     void aTableWithLocksDoesNot();
+    void aLowTableKeepsItsTextFree();
     void proposalsAreListedBestFirst();
     void whatMayBeStuckIsChecked();
     void whatIsCheckedIsWatched();
@@ -104,6 +105,15 @@ void FindLocksTest::aTableWithLocksDoesNot()
     auto* offer = m_fixture->window.view()->viewport()->findChild<QToolButton*>();
     QTRY_VERIFY(!offer->isVisible());
     QVERIFY(m_fixture->action(ActionId::FindLocks)->isEnabled());
+}
+
+void FindLocksTest::aLowTableKeepsItsTextFree()
+{
+    auto* view = m_fixture->window.view();
+    auto* offer = view->viewport()->findChild<QToolButton*>();
+    QTRY_VERIFY(!offer->visibleRegion().isEmpty());
+    view->setFixedHeight(6 * view->fontMetrics().height());
+    QTRY_VERIFY(offer->visibleRegion().isEmpty());
 }
 
 void FindLocksTest::proposalsAreListedBestFirst()
