@@ -402,7 +402,7 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
         QVERIFY(text->viewport()->rect().contains(text->cursorRect().center()));
     }
     keepPicture(*text->window(), QStringLiteral("shell-manual"));
-    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("reference/force-release.md#audit-log")));
+    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("force-release.md#audit-log")));
     QCOMPARE(manual->topic(), QStringLiteral("reference/force-release.md#audit-log"));
     QVERIFY(text->verticalScrollBar()->value() > 0);
 }
