@@ -9,6 +9,7 @@
 #include "connections/suggestedcommand.h"
 #include "errors/errortext.h"
 #include "families/familyregistry.h"
+#include "locks/ownholds.h"
 #include "trends/activitytext.h"
 
 #include <QCoreApplication>
@@ -68,6 +69,12 @@ struct GroupNews {
     }
     [[nodiscard]] bool isTraced(TracedCause::State state) const { return traced && traced->state == state; }
 
+    /// While the operator holds the group's only lock, its earlier holds say nothing about the present.
+    [[nodiscard]] bool isPausedByOperator() const
+    {
+        return trend && trend->isOnlyLockHeld() && !trend->holds.oldest.isEmpty()
+            && isOwnHold(*trend->holds.oldest.constFirst());
+    }
     /// The standbys of a leader and the clients of a throttle are meant to wait.
     [[nodiscard]] bool isWaitedFor() const
     {
@@ -259,7 +266,7 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
     }
 
     for (const GroupNews& news : all) {
-        if (!explained.contains(news.group.place))
+        if (!explained.contains(news.group.place) && !news.isPausedByOperator())
             addAnswersOfGroup(entries, reading, news);
     }
 }
