@@ -199,7 +199,7 @@ ContentionPlaces troubledGroupsOf(const ProblemReport& report)
 Contention withContentionCauses(Contention contention, const ContentionPlaces& troubled)
 {
     for (ContentionGroup& group : contention.groups) {
-        group.hasProblem = troubled.contains({ group.database, group.pattern });
+        group.hasProblem = group.hasProblem || troubled.contains({ group.database, group.pattern });
         const FoundCause found = group.hasProblem ? FoundCause() : contentionCauseOf(group, contention);
         group.cause = found.cause;
         group.culprit = found.culprit;

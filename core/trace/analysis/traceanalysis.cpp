@@ -8,6 +8,7 @@
 #include "trace/analysis/blockedholders.h"
 #include "trace/analysis/tracefindings.h"
 #include "trace/analysis/tracestories.h"
+#include "trace/analysis/verdictfindings.h"
 #include "trace/commands/activitysnapshot.h"
 
 #include <QCoreApplication>
@@ -154,11 +155,25 @@ void addTracedNode(TraceReport& report, const NodeTrace& node, qint64 clockOffse
     report.coverage.merge(node.coverage());
 }
 
+/// The operator's hold explains the waits for its lock as a problem would, so they get no cause and no advice.
+void markGroupsHeldByOperator(Contention& contention, const TracedLocks& locks)
+{
+    for (const TracedLockSummary& summary : locks) {
+        if (!isHeldByOperator(summary.lock))
+            continue;
+        for (ContentionGroup& group : contention.groups) {
+            if (group.database == summary.lock.database && group.topKey.key == summary.lock.key)
+                group.hasProblem = true;
+        }
+    }
+}
+
 void addTracedSums(TraceReport& report, const TraceGroups& groups, const TracedLocks& locks, const HostNames& names)
 {
     Contention contention = groups.contention().result(names);
     contention.durationMs = report.durationMs;
     contention.commands = report.commands;
+    markGroupsHeldByOperator(contention, locks);
     for (const TracedLockSummary& summary : locks) {
         const KeySleepers& sleepers = summary.key->trace.waits().sleepers();
         if (sleepers.sleptWhileFreeUs() > 0) {

@@ -148,13 +148,6 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
     return finding;
 }
 
-bool isHeldByOperator(const TracedLock& lock)
-{
-    const QSet<QByteArray> tokens = tokensOfOwnHolds();
-    const auto isHolder = [&lock](const QByteArray& token) { return lock.tokenIds.contains(traceTokenId(token)); };
-    return lock.tokenIds.size() == 1 && std::any_of(tokens.cbegin(), tokens.cend(), isHolder);
-}
-
 /// The operator holds the lock in order to make its clients wait.
 std::optional<TraceFinding> operatorsHoldFinding(const TracedLock& lock)
 {
@@ -196,6 +189,13 @@ std::optional<TraceFinding> findingOfHold(const TracedLockSummary& summary,
 }
 
 } // namespace
+
+bool isHeldByOperator(const TracedLock& lock)
+{
+    const QSet<QByteArray> tokens = tokensOfOwnHolds();
+    const auto isHolder = [&lock](const QByteArray& token) { return lock.tokenIds.contains(traceTokenId(token)); };
+    return lock.tokenIds.size() == 1 && std::any_of(tokens.cbegin(), tokens.cend(), isHolder);
+}
 
 QList<TraceFinding> verdictFindings(
     const std::vector<TracedLockSummary>& locks, const std::vector<bool>& isExplained, const QList<TracedGroup>& totals)

@@ -1101,7 +1101,10 @@ void ContentionTest::anOwnHoldIsNeverStuck()
 
     noteOwnHold(token);
     const QList<TraceFinding> findings = capture.report().findings;
+    const Contention explained = explainedContention(capture.report(), ProblemReport());
     forgetOwnHold(token);
+    QCOMPARE(explained.groups.size(), 1);
+    QCOMPARE(explained.groups.first().cause, ContentionCause::None);
     QCOMPARE(findings.size(), 1);
     QCOMPARE(findings.first().severity, TraceSeverity::Info);
     QVERIFY2(findings.first().evidence.startsWith(u"You hold lock:stock"), qPrintable(findings.first().evidence));
