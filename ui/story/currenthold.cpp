@@ -110,7 +110,8 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     });
     connect(m_card, &CardView::cardShown, this, [this] {
         const bool isHeld = !m_card->card().fact(CardFact::Holder).text.isEmpty();
-        m_actions->setOffersRelease(isHeld || m_card->card().releaseCount > 0);
+        const LockRecord* row = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
+        m_actions->setOffersRelease((isHeld || m_card->card().releaseCount > 0) && !(row && isOwnHold(*row)));
     });
     m_tick.start(currentHoldTick);
     hide();
@@ -260,7 +261,7 @@ void CurrentHold::refresh()
     }
     if (showsPeriod) {
         m_live->follow({});
-        m_actions->setOffersRelease(true);
+        m_actions->setOffersRelease(!(row && isOwnHold(*row)));
         return;
     }
 
@@ -273,6 +274,8 @@ void CurrentHold::refresh()
         LockCard card = key.lock ? lockCard(key.lock, context) : keyCard(key.database, key.key, context);
         if (!warning.isEmpty())
             card.warnings.prepend(warning);
+        if (context.isOwn && card.next.text.isEmpty())
+            card.next.text = tr("To release your hold, select it in the list and click Release.");
         return card;
     };
     m_live->follow({ make, m_actions->subject(), key });
