@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/holdplot.h"
 
+#include "families/familyregistry.h"
+#include "families/model/lockfamily.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -117,6 +120,19 @@ void plotHoldLanes(const HoldChart& chart, HoldPlot& plot)
     }
 }
 
+/// A recording keeps a trace's count of waiters until the hold ends. Unless Redis lists them, nothing saw them later.
+qint64 seenWaitEndMs(const HoldChart& chart, const WaitingInterval& wait)
+{
+    if (wait.fromMs > chart.tracedPeriod.untilMs || wait.untilMs <= chart.tracedPeriod.untilMs)
+        return wait.untilMs;
+
+    const RecordedName& lock = chart.history->locks[wait.lock];
+    const FamilyId id = FamilyRegistry::instance().byName(lock.family);
+    const bool areListed = id != FamilyId::None
+        && FamilyRegistry::instance().family(id).waiters(lock.key).kind != WaiterSource::Kind::None;
+    return areListed ? wait.untilMs : chart.tracedPeriod.untilMs;
+}
+
 void plotHoldPeriods(const HoldChart& chart, const QList<StorySpan>& traced, HoldPlot& plot)
 {
     const HoldGrid& grid = plot.grid;
@@ -124,7 +140,7 @@ void plotHoldPeriods(const HoldChart& chart, const QList<StorySpan>& traced, Hol
     PlotRanges overlaps = waits;
     PlotRanges gaps = waits;
     for (const WaitingInterval& wait : chart.history->waits)
-        waits.add(grid, wait.fromMs, wait.untilMs);
+        waits.add(grid, wait.fromMs, seenWaitEndMs(chart, wait));
     for (const HoldOverlap& overlap : chart.history->overlaps)
         overlaps.add(grid, overlap.fromMs, overlap.untilMs);
     for (const StorySpan& span : traced)
