@@ -80,11 +80,12 @@ void addExpiryFacts(NotedLead& lead, const NotedLead& earlier, const LockAccount
 }
 
 /// A lock that has had its slow holds from the start has not slowed down. The logs forget the time before a long spell,
-/// so one that is `noted` stays a slowdown.
+/// so one that is `noted` stays a slowdown until its end is noted.
 bool isSpellASlowdown(const GroupTrend& trend, const LockTrends& trends, const QList<NotedSlowdown>& noted)
 {
     const auto isThisSpell = [&trend](const NotedSlowdown& known) {
-        return known.isSpell && known.group.place == trend.place && known.slowdown.fromMs == trend.slow.fromMs;
+        return known.isSpell && known.slowdown.isOngoing && known.group.place == trend.place
+            && known.slowdown.fromMs == trend.slow.fromMs;
     };
     const auto isChangeWithin
         = [&](ActivityPeriod period) { return trend.slow.isChangeIn(trends.log(period), trend.place); };
@@ -92,6 +93,17 @@ bool isSpellASlowdown(const GroupTrend& trend, const LockTrends& trends, const Q
     return std::ranges::any_of(noted, isThisSpell)
         || (trend.slow.isOngoing()
             && (isChangeWithin(ActivityPeriod::TwoMinutes) || isChangeWithin(ActivityPeriod::QuarterHour)));
+}
+
+/// A spell ends only when its slow holds have left the live ones, which is long after the last of them.
+qint64 lastSlowHoldOfSpellMs(const GroupTrend& trend, const ActivityLog& log)
+{
+    const qint64 barMs = activityBarMs(log.period());
+    for (qint64 agoMs = 0; agoMs < barMs * activityBarCount; agoMs += barMs) {
+        if (log.latest(trend.place, agoMs + barMs).sums.lengths.atLeast(trend.slow.slowMs / 2).count() > 0)
+            return std::max(std::min(log.endMs() - agoMs, trend.slow.endedMs), trend.slow.fromMs);
+    }
+    return trend.slow.endedMs;
 }
 
 /// The phrase of a problem that is over may say only how it ended.
@@ -218,7 +230,7 @@ void TimelineNotes::followSlowdowns(const LockTrends& trends, qint64 nowMs)
         if (spell.fromMs == 0 || trend.holds.hasLeader || !isSpellASlowdown(trend, trends, m_slowdowns))
             continue;
         const Slowdown slowdown { .fromMs = spell.fromMs,
-            .untilMs = spell.isOngoing() ? nowMs : spell.endedMs,
+            .untilMs = spell.isOngoing() ? nowMs : lastSlowHoldOfSpellMs(trend, trends.log(ActivityPeriod::TwoMinutes)),
             .usualMs = std::max<qint64>(spell.usualMs, 1),
             .slowMs = spell.slowMs,
             .isOngoing = spell.isOngoing() };
