@@ -12089,6 +12089,10 @@ To declare what is normal for some keys, add lines like these to
         <source>You have released this lock. To release it again, select it in the list.</source>
         <translation>您已释放此锁。要再次释放，请在列表中选择它。</translation>
     </message>
+    <message>
+        <source>To release your hold, select it in the list and click Release.</source>
+        <translation>要释放您持有的锁，请在列表中选中它，然后单击“释放”。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DamagedFile</name>
@@ -29800,7 +29804,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 expired instead of being released, and was acquired again within %2.</source>
-        <translation>%1 未被释放而是过期了，并在 %2 内被再次获取。</translation>
+        <translation>%1 未被释放而是过期了，并在 %2内被再次获取。</translation>
     </message>
     <message>
         <source>%1 force-released %2.</source>
