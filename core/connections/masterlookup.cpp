@@ -29,7 +29,7 @@ QFuture<FoundMasters> lookUpMasters(const QList<ConnectionSpec>& servers, Millis
     options.timeout = timeout;
     options.follow = false;
     Result<std::unique_ptr<ServerTopology>> made
-        = ServerTopology::make(servers, std::make_shared<CommandGate>(true, Environment::Unspecified), options);
+        = ServerTopology::make(servers, std::make_shared<const CommandGate>(true), options);
     if (!made)
         return readyFuture(FoundMasters(fail(made.error())));
 

@@ -291,11 +291,11 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
     for (const QString& name : std::as_const(writers))
         QVERIFY2(expectedWriters.contains(name) || name == QStringLiteral("core/redis/link/tlstransport.cpp"),
             qPrintable(name));
-    // The demo and the lab act on servers that Lockscope itself has started; the test of a saved connection and the
-    // passes on a replica only read.
+    // The demo and the lab act on servers that Lockscope itself has started; the test of a saved connection, the
+    // lookups of masters and the passes on a replica only read.
     const QStringList readers { QStringLiteral("core/connections/connectionprobe.cpp"),
         QStringLiteral("core/watch/replicalink.cpp"), QStringLiteral("core/redis/topology/neighbourcheck.cpp"),
-        QStringLiteral("core/redis/topology/mastersearch.cpp") };
+        QStringLiteral("core/redis/topology/mastersearch.cpp"), QStringLiteral("core/connections/masterlookup.cpp") };
     for (const QString& name : std::as_const(gates))
         QVERIFY2(name == QLatin1StringView("core/deployment/livedeployment.cpp")
                 || (readers.contains(name)
