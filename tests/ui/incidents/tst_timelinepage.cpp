@@ -12,6 +12,7 @@
 #include "ui/timelinerows.h"
 
 #include <QClipboard>
+#include <QElapsedTimer>
 #include <QGuiApplication>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -67,6 +68,8 @@ void TimelinePageTest::whatHappenedSinceTheLastVisitIsMarked()
     QVERIFY(!hasRailMark(live));
 
     live.cli.ask({ "SET", "lock:export", timelineToken, "PX", "2000" });
+    QElapsedTimer sinceSet;
+    sinceSet.start();
     QTRY_VERIFY_WITH_TIMEOUT(hasRailMark(live), timelinePatience);
     const QTreeWidget* list = openTimeline(live);
     QVERIFY(!hasRailMark(live));
@@ -78,8 +81,11 @@ void TimelinePageTest::whatHappenedSinceTheLastVisitIsMarked()
     QTRY_VERIFY_WITH_TIMEOUT(hasRailMark(live), timelinePatience);
     openTimeline(live);
     QVERIFY2(timelineRowText(list->currentItem()).startsWith(u"No reply: "), qPrintable(timelineText(list)));
-    QTRY_VERIFY2_WITH_TIMEOUT(timelineText(list).contains(QRegularExpression(u"[^s] sent no reply for [34] s"_s)),
-        qPrintable(timelineText(list)), timelinePatience);
+    static const QRegularExpression ended(u"[^s] sent no reply for (\\d+) s"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(timelineText(list).contains(ended), qPrintable(timelineText(list)), timelinePatience);
+    // The silence counts from the last reply, which precedes the pause but follows the expiry.
+    const int seconds = ended.match(timelineText(list)).captured(1).toInt();
+    QVERIFY2(seconds >= 3 && seconds * 1000 < sinceSet.elapsed(), qPrintable(timelineText(list)));
     QVERIFY(!timelineRowsWith(list, u"lock:export"_s).constFirst()->entry().isNew);
     keepPicture(live.host->shell, u"timeline"_s);
 }
