@@ -14,8 +14,8 @@ platform=linux-$(uname -m | sed s/x86_64/64/)
 
 # create NAME PACKAGE: each tool has its own environment, because the compiler would find the libraries that CMake depends on.
 create() {
-    run_quietly "$tool" create --yes --prefix "$folder/$1" --override-channels --channel conda-forge "$2" ||
-        { complain "$tool could not install $2" && exit 2; }
+    run_quietly "$installer" create --yes --prefix "$folder/$1" --override-channels --channel conda-forge "$2" ||
+        { complain "$installer could not install $2" && exit 2; }
 }
 
 # Programs find the compiler's runtime in a folder that has nothing else, so that no other library replaces one of the system.
@@ -41,10 +41,10 @@ END
 
 wanted=$({ echo "$folder $least_gcc $least_cmake" && cat "${BASH_SOURCE[0]}"; } | cksum)
 if [[ $(cat "$folder/.created" 2>/dev/null) != "$wanted" ]]; then
-    tool=$(conda_tool)
-    [[ -n $tool ]] || { complain "install micromamba, mamba or conda first; for example: $(conda_install_command)" && exit 2; }
+    installer=$(conda_tool)
+    [[ -n $installer ]] || { complain "install micromamba, mamba or conda first; for example: $(conda_install_command)" && exit 2; }
     [[ -f $folder/.created || -z $(ls -A "$folder" 2>/dev/null) ]] || { complain "$folder is not empty; name a new folder" && exit 2; }
-    say "installing GCC $least_gcc and CMake $least_cmake from conda-forge with $tool"
+    say "installing GCC $least_gcc and CMake $least_cmake from conda-forge with $installer"
     rm -rf "${folder:?}"/{bin,cmake,gcc,runtime}
     mkdir -p "$folder/bin"
     : >"$folder/.created"
