@@ -4,8 +4,6 @@
 #include "base/async/singleshot.h"
 #include "lab/model/stresstext.h"
 
-#include <QPointer>
-
 #include <algorithm>
 
 namespace lockscope {
@@ -249,25 +247,9 @@ Task<KeySnapshot> Trial::visitKeys(bool shortensTtls, Milliseconds expiresWithin
     };
     co_await waitFor(isQuiet, inFlightLimit * m_patience);
 
-    const auto read = std::make_shared<std::optional<Result<KeySnapshot>>>();
     const CheckServers::Selection selection { m_tag, m_fallbackKeys, shortensTtls, expiresWithin };
-    m_servers.readKeys(selection, [self = QPointer(this), read](const Result<KeySnapshot>& snapshot) {
-        *read = snapshot;
-        if (self)
-            self->wake();
-    });
-    const auto hasArrived = [&read] { return read->has_value(); };
-    co_await waitUntil(hasArrived, SteadyTime::max());
-
-    const Result<KeySnapshot>& snapshot = **read;
-    if (!snapshot) {
-        TrialOutcome outcome;
-        outcome.kind = TrialOutcome::Kind::NotTested;
-        outcome.text = StressText::tr("The sandbox failed: %1").arg(snapshot.error().detail);
-        outcome.failure = snapshot.error();
-        co_await end(outcome);
-    }
-    co_return *snapshot;
+    const auto read = [this, &selection](auto handler) { m_servers.readKeys(selection, handler); };
+    co_return co_await askSandbox<KeySnapshot>(read);
 }
 
 void Trial::freeze(Actor actor)
@@ -343,6 +325,15 @@ Trial::End Trial::undecided(const QString& reason)
 Trial::End Trial::notTested(const QString& reason)
 {
     return end({ TrialOutcome::Kind::NotTested, {}, reason, {}, {} });
+}
+
+Trial::End Trial::endForSandbox(const Error& error)
+{
+    TrialOutcome outcome;
+    outcome.kind = TrialOutcome::Kind::NotTested;
+    outcome.text = StressText::tr("The sandbox failed: %1").arg(error.detail);
+    outcome.failure = error;
+    return end(outcome);
 }
 
 Trial::End Trial::end(TrialOutcome outcome)

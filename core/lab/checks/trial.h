@@ -8,6 +8,7 @@
 #include "lab/checks/task.h"
 #include "lab/model/lockcheck.h"
 
+#include <QPointer>
 #include <QTimer>
 
 namespace lockscope {
@@ -104,6 +105,8 @@ public:
     [[nodiscard]] SteadyTime::duration runningTime() const;
     Task<> sleepUntil(SteadyTime time);
     Task<> sleep(Milliseconds length) { return sleepUntil(steadyNow() + length); }
+    /// Passes a handler of Result<T> to `request`, and waits for its call. An error ends the schedule.
+    template <typename T, typename Request> Task<T> askSandbox(Request request);
 
     /// Adds a step with the commands that the actor has sent since its last step. `%1` becomes the actor's name.
     void noteFault(Actor actor, const QString& text);
@@ -143,6 +146,7 @@ private:
 
     void resume();
     End end(TrialOutcome outcome);
+    End endForSandbox(const Error& error);
 
     CheckServers& m_servers;
     const LockProfile& m_profile;
@@ -166,5 +170,22 @@ private:
     std::coroutine_handle<> m_suspended;
     std::optional<Task<>> m_task;
 };
+
+template <typename T, typename Request> Task<T> Trial::askSandbox(Request request)
+{
+    const auto result = std::make_shared<std::optional<Result<T>>>();
+    request([self = QPointer<Trial>(this), result](const Result<T>& arrived) {
+        *result = arrived;
+        if (self)
+            self->wake();
+    });
+    const auto hasArrived = [&result] { return result->has_value(); };
+    co_await waitUntil(hasArrived, SteadyTime::max());
+
+    const Result<T>& value = **result;
+    if (!value)
+        co_await endForSandbox(value.error());
+    co_return *value;
+}
 
 } // namespace lockscope

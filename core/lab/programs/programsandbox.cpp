@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programsandbox.h"
 
-#include "lab/model/stresstext.h"
 #include "redis/serverfacts.h"
-
-#include <QPointer>
 
 namespace lockscope {
 
@@ -35,26 +32,9 @@ Result<QByteArrayList> sandboxReplyTexts(const Result<ReplyView>& reply)
 
 } // namespace
 
-template <typename T, typename Request> Task<T> ProgramSandbox::await(Request request)
-{
-    const auto result = std::make_shared<std::optional<Result<T>>>();
-    request([trial = QPointer(&m_trial), result](const Result<T>& arrived) {
-        *result = arrived;
-        if (trial)
-            trial->wake();
-    });
-    const auto hasArrived = [&result] { return result->has_value(); };
-    co_await m_trial.waitUntil(hasArrived, SteadyTime::max());
-
-    const Result<T>& value = **result;
-    if (!value)
-        co_await m_trial.notTested(StressText::tr("The sandbox failed: %1").arg(value.error().detail));
-    co_return *value;
-}
-
 Task<QByteArrayList> ProgramSandbox::send(QByteArrayList words)
 {
-    return await<QByteArrayList>([this, words = std::move(words)](auto handler) {
+    return m_trial.askSandbox<QByteArrayList>([this, words = std::move(words)](auto handler) {
         m_servers.control().send(
             Command(words), [handler](const Result<ReplyView>& reply) { handler(sandboxReplyTexts(reply)); });
     });
@@ -62,8 +42,8 @@ Task<QByteArrayList> ProgramSandbox::send(QByteArrayList words)
 
 Task<KeySnapshot> ProgramSandbox::read(int database, QByteArrayList names)
 {
-    return await<KeySnapshot>([this, database, names = std::move(names)](
-                                  auto handler) { m_servers.readNamedKeys(database, names, handler); });
+    return m_trial.askSandbox<KeySnapshot>([this, database, names = std::move(names)](
+                                               auto handler) { m_servers.readNamedKeys(database, names, handler); });
 }
 
 Task<QByteArrayList> ProgramSandbox::askIn(int database, const QByteArrayList& words)

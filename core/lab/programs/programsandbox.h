@@ -46,8 +46,6 @@ private:
     }
     Task<QByteArrayList> send(QByteArrayList words);
     Task<QByteArrayList> askIn(int database, const QByteArrayList& words);
-    /// Passes a handler to `request`, and waits for its call.
-    template <typename T, typename Request> Task<T> await(Request request);
 
     Trial& m_trial;
     CheckServers& m_servers;
