@@ -81,6 +81,16 @@ QByteArray holdOfPosition(const SchedulePosition& position, int holds)
     return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
 }
 
+/// Whether the command ends a series of equal renewals in a finite run, and the run then does something else.
+bool isLastRenewalBeforeWork(const SchedulePosition& position, const SchedulePosition* next, const ProgramKey& key)
+{
+    const ProgramTrace& model = position.model;
+    const SteadyTime until = next ? next->step().sentAt() : SteadyTime::max();
+    return position.role == CommandRole::Renewal && model.start == LockStart::Free && model.hasFinished()
+        && !model.signaledAt && (!next || next->verb != position.verb)
+        && !model.between(position.step().sentAt(), until).activityBeside(key).isEmpty();
+}
+
 } // namespace
 
 SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
@@ -91,7 +101,11 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
     for (const ProgramTrace& model : models) {
         const int holds = int(model.acquisitionsOf(key).size());
         QByteArray previous;
-        for (const SchedulePositions all = commandsOfModel(model, key); SchedulePosition position : all) {
+        const SchedulePositions all = commandsOfModel(model, key);
+        for (qsizetype i = 0; i < all.size(); ++i) {
+            SchedulePosition position = all[i];
+            const SchedulePosition* const next = i + 1 < all.size() ? &all[i + 1] : nullptr;
+
             // Only an undisturbed hold shows whether a new TTL is a release.
             const QByteArray call = position.verb + position.step().options().join(' ');
             const bool isHolder = model.start != LockStart::Free && position.earlierHolds > 0;
@@ -107,8 +121,8 @@ SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const P
                 = write + call + holdOfPosition(position, holds) + QByteArray::number(int(model.start));
             const QByteArray inContext = previous + '>' + command;
             const QByteArray byCount = command + '#' + QByteArray::number(position.repeats);
-            const bool isRepetition
-                = std::exchange(previous, position.verb) == position.verb && known.contains(command);
+            const bool isRepetition = std::exchange(previous, position.verb) == position.verb && known.contains(command)
+                && (known.contains(inContext) || !isLastRenewalBeforeWork(position, next, key));
             const bool isUsual = isHolder && known.contains(call) && !mayDifferAfterStart(position);
             if (isUsual || isRepetition || known.contains(inContext) || known.contains(byCount))
                 continue;

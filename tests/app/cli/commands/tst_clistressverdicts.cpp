@@ -52,6 +52,7 @@ private:
     static void addHiddenWrites();
     static void addRareCode();
     static void addRemarks();
+    static void addSidePaths();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -709,6 +710,16 @@ void CliStressVerdictsTest::addRemarks()
         "The lock expired");
 }
 
+// The usual commands on the lock are sound, and the mistake lies beside them.
+void CliStressVerdictsTest::addSidePaths()
+{
+    const char* const work = "--work=done";
+    addRow("the last renewal is unchecked", work,
+        "renew() { r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 60)\" "
+        "1 $key $token; [[ $reply == :1 ]]; }; acquire && renew || exit; echo done; renew; echo done; release",
+        "0", "went on with its work");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -733,6 +744,7 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addHiddenWrites();
     addRareCode();
     addRemarks();
+    addSidePaths();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
