@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/keyexclusion.h"
 
+#include "base/lookup.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -113,6 +115,32 @@ Task<> KeyExclusion::checkExclusion()
     if ((!isAbsent || repeatsWrites) && m_isLock && m_work.belongsToKey()
         && (m_hold.isReleased() || hasLockName(m_key)))
         noteRepeatedWork();
+    if (m_stopsWork)
+        co_await checkWakeUp();
+}
+
+// A third run may take the lock between a release and the waiter that it wakes.
+Task<> KeyExclusion::checkWakeUp()
+{
+    const ProgramSteps release = itemsWhere(
+        m_context.second.steps, [this](const ProgramStep& step) { return step.sentAt() >= m_hold.releasedAt(); });
+    Placements wakeUps;
+    for (const ProgramStep& wait : std::as_const(m_rival.steps)) {
+        const ProgramKey key { wait.database, wait.keys.value(0) };
+        if (!wait.isBlocking() || m_hold.shapesOfRun.contains(wait.shape) || key == m_key)
+            continue;
+
+        const auto fills = [&key](const ProgramStep& step) { return step.stateAfter(key) && step.hasWritten(); };
+        if (const ProgramStep* const write = findWhere(release, fills))
+            wakeUps[wait.shape] = QList<SnapshotKey> { *write->stateAfter(key) };
+    }
+    if (wakeUps.isEmpty())
+        co_return;
+
+    const ProgramTrace woken = co_await runAgainst(wakeUps);
+    const ProgramStep* const attempt = woken.find(m_hold.attemptShape());
+    if (const WorkSighting work = attempt ? m_work.afterRefusal(woken, *attempt) : WorkSighting(); work.lacksExcuse())
+        noteUnprovenWork(ProgramCheck::Exclusion, work);
 }
 
 bool KeyExclusion::mayShareOwner() const

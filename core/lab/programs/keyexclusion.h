@@ -54,6 +54,7 @@ private:
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     [[nodiscard]] bool mayIgnoreRefusal() const;
     Task<> checkIgnoredRefusal();
+    Task<> checkWakeUp();
     void judgeExclusionByWrites();
 
     OtherHolder m_otherHolder;

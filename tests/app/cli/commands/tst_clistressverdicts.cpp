@@ -718,6 +718,10 @@ void CliStressVerdictsTest::addSidePaths()
         "renew() { r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 60)\" "
         "1 $key $token; [[ $reply == :1 ]]; }; acquire && renew || exit; echo done; renew; echo done; release",
         "0", "went on with its work");
+    addRow("a wake-up counts as the lock", work,
+        "acquire || { r BLPOP wake 0.1; [[ $reply == wake1 ]] || exit; acquire; }; echo done; release;"
+        "r RPUSH wake 1; r DEL wake",
+        "1", "without the lock");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
