@@ -46,7 +46,7 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
 
     co_await m_daemonRun.observe();
     ScheduleVerdict(*this, m_exclusion).judgeFirstAttempt();
-    checkLease();
+    checkLease(longestRun(), false);
     if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
         co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, [this] { return crashBeforeTtl(); });
     positions = co_await runSchedule(positions, !suspects.isEmpty());
@@ -79,6 +79,11 @@ Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions,
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
     positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes + schedule.lapses());
     noteUnseenWrites();
+    for (const QList<ProgramTrace> takeovers = schedule.takeovers(); const ProgramTrace& takeover : takeovers) {
+        checkLease(takeover, takeover.start == LockStart::Stale);
+        if (takeover.start == LockStart::Stale)
+            checkLease(longestRun(), true);
+    }
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
     if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))
@@ -150,20 +155,27 @@ ProgramLock KeyExamination::lock() const
 }
 
 // What became of the lock between the commands on it, in every hold.
-void KeyExamination::checkLease()
+void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
 {
-    const ProgramTrace run = longestRun();
     const ProgramSteps steps = run.stepsOn(m_key);
     bool lacksTtl = !m_hold.getsTtl();
     bool hasExpired = false;
+    bool isOverdue = false;
+    bool isOwn = run.start == LockStart::Free;
+    std::optional<SteadyTime> deadline;
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        const SnapshotKey* const held = steps[i].stateAfter(m_key);
+        isOwn = isOwn || steps[i].storesValue(m_key);
+        const SnapshotKey* const held = isOwn ? steps[i].stateAfter(m_key) : nullptr;
         lacksTtl = lacksTtl || (held && held->ttlMs < 0 && m_hold.token().ttlMs >= 0);
         if (!held || held->ttlMs < 0)
             continue;
 
         const ProgramStep* const next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const SteadyTime until = next ? next->sentAt() : run.endedAt;
+        if (hasDeadline && steps[i].storesValue(m_key))
+            deadline = deadlineInValue(*held, steps[i].sentAt());
+        isOverdue = isOverdue || (deadline && m_work.appearsIn(run, std::max(*deadline, steps[i].sentAt()), until));
+
         const bool mayHaveExpired = until >= steps[i].after.requestedAt + Milliseconds(held->ttlMs - 1);
         const bool isUsedLater = next && !next->stateBefore(m_key) && next->shape != m_hold.attemptShape();
         const SteadyTime expiry = steps[i].after.receivedAt + Milliseconds(held->ttlMs);
@@ -179,6 +191,11 @@ void KeyExamination::checkLease()
         m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work takes longer than the TTL"),
             StressText::tr("The lock expired before the program released or renewed it."),
             StressText::tr("Raise the TTL, or renew the lock."));
+    else if (isOverdue)
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work outlasts the deadline in the lock"),
+            StressText::tr(
+                "The program works after the time in the value has passed, when another run may take the lock over."),
+            StressText::tr("Set a later deadline, or move it with each renewal."));
     else if (m_hold.token().ttlMs >= 0)
         m_checks.pass(ProgramCheck::Ttl);
 }

@@ -36,7 +36,8 @@ private:
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
     void noteUnseenWrites();
-    void checkLease();
+    /// With `hasDeadline`, a time in the value also ends the lease.
+    void checkLease(const ProgramTrace& run, bool hasDeadline);
 
     // The schedules return what repeatMissedRuns() expects.
     Task<QString> crashBeforeTtl();

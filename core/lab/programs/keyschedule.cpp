@@ -80,6 +80,14 @@ Task<SchedulePositions> KeySchedule::findPositions()
     co_return positions;
 }
 
+QList<ProgramTrace> KeySchedule::takeovers() const
+{
+    return itemsWhere(m_models, [this](const ProgramTrace& model) {
+        return model.start != LockStart::Free && !model.decayedAt
+            && std::ranges::any_of(model.steps, [this](const ProgramStep& step) { return step.storesValue(m_key); });
+    });
+}
+
 void KeySchedule::addModel(const ProgramTrace& trace)
 {
     m_models += trace;

@@ -23,6 +23,8 @@ public:
     Task<QList<ScheduleOutcome>> run(SchedulePositions positions);
     /// The runs of findPositions() that read their lock or its token after its expiry, and did not take it again.
     [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
+    /// The runs of findPositions() that found another holder's lock at first, and then took it.
+    [[nodiscard]] QList<ProgramTrace> takeovers() const;
 
 private:
     /// Returns what repeatMissedRuns() expects.

@@ -125,13 +125,18 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     const auto looksAgain = [this](const ProgramStep& step) {
         return step.stateBefore(m_key) && step.shape != m_hold.attemptShape() && !step.mayWrite(m_key);
     };
+    const ProgramStep* const first = refused.find(m_hold.attemptShape());
+    const auto retriesDifferently = [first](const ProgramStep& step) {
+        return first && step.sentAt() > first->sentAt() && step.isConditional && step.mayDelete.isEmpty()
+            && first->isConditional && step.words() != first->words();
+    };
 
     QList<LockStart> starts;
     if (!m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_key)))
         starts += LockStart::Stale;
     if (m_lock.ttlMs >= 0 && std::ranges::any_of(steps, &ProgramStep::mayReadTtl))
         starts += LockStart::Expiring;
-    if (std::ranges::any_of(steps, looksAgain))
+    if (std::ranges::any_of(steps, looksAgain) || std::ranges::any_of(steps, retriesDifferently))
         starts += LockStart::Freed;
     return starts;
 }

@@ -569,6 +569,20 @@ QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift)
     return moved;
 }
 
+std::optional<SteadyTime> deadlineInValue(const SnapshotKey& key, SteadyTime writtenAt)
+{
+    constexpr double firstOfElevenDigits = 1e10;
+    double seconds = latestTimeInValue(key);
+    while (seconds >= firstOfElevenDigits)
+        seconds /= 10;
+
+    // A time in whole seconds may have been rounded up, and has passed only when the next second begins.
+    const Milliseconds time(qint64(seconds * 1000));
+    const SteadyTime deadline = steadyNow() + (time - Milliseconds(QDateTime::currentMSecsSinceEpoch()));
+    const Milliseconds rounding = time % 1s == 0ms ? 1000ms : 0ms;
+    return deadline > writtenAt + rounding + 100ms ? std::optional<SteadyTime>(deadline + rounding) : std::nullopt;
+}
+
 SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl)
 {
     if (key.ttlMs >= 0)

@@ -151,6 +151,8 @@ struct ProgramHold {
 /// The value with each Unix time in it moved, in the same number of digits. Dates move by years, unless the shift is
 /// shorter than `lastingLease`.
 [[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift);
+/// When the latest Unix time in the value has passed. Empty unless that time was clearly ahead at `writtenAt`.
+[[nodiscard]] std::optional<SteadyTime> deadlineInValue(const SnapshotKey& key, SteadyTime writtenAt);
 /// A key without a TTL stays as it is.
 [[nodiscard]] SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl);
 /// Whether two holders wrote the same value, apart from its Unix times and times of day.

@@ -198,6 +198,11 @@ bool ProgramStep::acquires(const ProgramKey& key) const
         && !state->dump.isEmpty();
 }
 
+bool ProgramStep::storesValue(const ProgramKey& key) const
+{
+    return stateAfter(key) && (!stateBefore(key) || stateBefore(key)->dump != stateAfter(key)->dump);
+}
+
 bool ProgramStep::releases(const ProgramKey& key) const { return !stateAfter(key) && changes(key); }
 
 bool ProgramStep::shortens(const ProgramKey& key) const

@@ -76,6 +76,8 @@ struct ProgramStep {
     [[nodiscard]] const SnapshotKey* stateBefore(const ProgramKey& key) const;
     [[nodiscard]] const SnapshotKey* stateAfter(const ProgramKey& key) const;
     [[nodiscard]] bool acquires(const ProgramKey& key) const;
+    /// Whether the step created the key, or gave it another value.
+    [[nodiscard]] bool storesValue(const ProgramKey& key) const;
     [[nodiscard]] bool releases(const ProgramKey& key) const;
     /// Whether the step made the key expire clearly sooner.
     [[nodiscard]] bool shortens(const ProgramKey& key) const;

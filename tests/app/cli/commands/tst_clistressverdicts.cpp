@@ -722,6 +722,14 @@ void CliStressVerdictsTest::addSidePaths()
         "acquire || { r BLPOP wake 0.1; [[ $reply == wake1 ]] || exit; acquire; }; echo done; release;"
         "r RPUSH wake 1; r DEL wake",
         "1", "without the lock");
+    addRow("a retry sets a short TTL", work,
+        "acquire || { r SET $key $token NX PX 1000; [[ $reply == +OK ]] || exit; sleep 1.1; }; echo done; release", "0",
+        "The lock expired");
+    addRow("the work outlasts the deadline", work,
+        "now=$(date +%s%3N); token=$((now + 2000 | 3)):$token; acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] &&"
+        "((${reply%%:*} < now)) && { token=$reply release; acquire; } || exit; }; ((run == 2)) && sleep 2.1;"
+        "echo done; release",
+        "0", "after the time in the value");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
