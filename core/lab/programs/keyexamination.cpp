@@ -84,6 +84,8 @@ Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions,
         if (takeover.start == LockStart::Stale)
             checkLease(longestRun(), true);
     }
+    if (m_exclusion.stopsWork() && !m_context.otherServers.areSeen())
+        co_await schedule.failTakeovers();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
     if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))

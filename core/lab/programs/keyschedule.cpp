@@ -88,6 +88,24 @@ QList<ProgramTrace> KeySchedule::takeovers() const
     });
 }
 
+Task<> KeySchedule::failTakeovers()
+{
+    for (const SchedulePositions all = schedulePositionsOf(takeovers(), m_key);
+         const SchedulePosition& position : all) {
+        if (position.earlierHolds > 0 || !position.step().storesValue(m_key) || !hasSpareRuns())
+            continue;
+        ProgramRun run(m_context, m_plan);
+        if (!co_await runUpTo(run, position))
+            continue;
+
+        run.fail(StepProxy::Failure::ErrorReply);
+        const SteadyTime failedAt = run.step().sentAt();
+        co_await run.finish([this](const ProgramStep& step) { return step.storesValue(m_key); });
+        if (const WorkSighting work = m_work.after(run.trace(), failedAt); work.lacksExcuse())
+            m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
+    }
+}
+
 void KeySchedule::addModel(const ProgramTrace& trace)
 {
     m_models += trace;
@@ -187,7 +205,7 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
         const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
-        const bool isAffordable = isEssential || m_context.runs < m_context.budget.runs / 2;
+        const bool isAffordable = isEssential || hasSpareRuns();
         if (position.isRequired && (isAffordable || !position.decay)) {
             co_await repeatMissedRuns(*this, position.check(), schedule);
             continue;

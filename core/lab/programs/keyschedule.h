@@ -25,11 +25,14 @@ public:
     [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
     /// The runs of findPositions() that found another holder's lock at first, and then took it.
     [[nodiscard]] QList<ProgramTrace> takeovers() const;
+    /// Repeats each of them with an error reply to the command that took the lock.
+    Task<> failTakeovers();
 
 private:
     /// Returns what repeatMissedRuns() expects.
     Task<QString> offer(LockStart start);
     Task<> offerDecays(SchedulePositions usual);
+    [[nodiscard]] bool hasSpareRuns() const { return m_context.runs < m_context.budget.runs / 2; }
     void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);

@@ -730,6 +730,11 @@ void CliStressVerdictsTest::addSidePaths()
         "((${reply%%:*} < now)) && { token=$reply release; acquire; } || exit; }; ((run == 2)) && sleep 2.1;"
         "echo done; release",
         "0", "after the time in the value");
+    addRow("an error counts as a takeover", work,
+        "now=$(date +%s); token=$((now + 30)):$token; acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] &&"
+        "((${reply%%:*} < now)) || exit; token=$reply release; acquire || [[ $reply == -* ]] || exit; };"
+        "echo done; release",
+        "1", "acquire_error is undecided");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
