@@ -77,7 +77,29 @@ Task<SchedulePositions> KeySchedule::findPositions()
             m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
-    co_return positions;
+    co_return positions + tokenReadsBefore(positions);
+}
+
+// A run that fetches its token from a shared key gets the next holder's, if the lock has passed by then.
+SchedulePositions KeySchedule::tokenReadsBefore(const SchedulePositions& writes) const
+{
+    SchedulePositions reads;
+    QByteArray read;
+    for (const ProgramStep& step : m_hold.steps) {
+        const auto isStep = [&step](const SchedulePosition& write) { return write.step().sentAt() == step.sentAt(); };
+        if (m_hold.readsCopyOfToken(step, m_twin))
+            read = step.shape;
+        if (!step.names(m_key) || read.isEmpty())
+            continue;
+
+        if (const SchedulePosition* const write = findWhere(writes, isStep); write && write->isRequired) {
+            reads += *write;
+            reads.last().tokenRead = read;
+            reads.last().isRequired = false;
+        }
+        read.clear();
+    }
+    return reads;
 }
 
 QList<ProgramTrace> KeySchedule::takeovers() const
@@ -288,6 +310,10 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
             else
                 run.continueUntil(steadyNow() + timeToReach);
         }
+        if (!position.tokenRead.isEmpty())
+            return step.shape == position.tokenRead
+                && trace.stepsOn(m_key).size() + 1
+                == position.model.between(SteadyTime::min(), position.step().sentAt()).stepsOn(m_key).size();
         return !step.isQueued && isAlike(step) && repeats == position.repeats;
     };
     co_return co_await run.runUpTo(isDue);

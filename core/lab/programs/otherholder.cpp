@@ -109,9 +109,11 @@ bool OtherHolder::learnCompanions(const ProgramTrace& refused)
             = state.ttlMs >= 0 && key.name.contains(m_lock.parts.first()) && m_hold.token().dump != m_twin.token().dump;
         const bool isSignOfLife = (isHeartbeat || mayHoldTime(state)) && readsKeyOfHolder(refused, key);
         const auto namesBoth = [&](const ProgramStep& step) { return step.names(key) && step.names(m_hold.key); };
+        const auto readsToken
+            = [&](const ProgramStep& step) { return step.names(key) && m_hold.readsCopyOfToken(step, m_twin); };
         if (isSignOfLife)
             m_signsOfLife.append(key);
-        if (isSignOfLife || std::ranges::any_of(steps, namesBoth))
+        if (isSignOfLife || std::ranges::any_of(steps, namesBoth) || std::ranges::any_of(steps, readsToken))
             m_companions.append(state);
     }
     return !m_signsOfLife.isEmpty();

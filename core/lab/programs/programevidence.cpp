@@ -431,6 +431,14 @@ bool ProgramHold::hasCheckedRelease() const
     return isReleased() && (steps.last().mayCompare || (previous && previous->isRead() && previous->names(key)));
 }
 
+bool ProgramHold::readsCopyOfToken(const ProgramStep& step, const ProgramHold& twin) const
+{
+    constexpr qsizetype shortestUniqueToken = 4;
+    const QByteArray value = token().parts.value(0);
+    return !step.names(key) && !step.keys.isEmpty() && !step.hasWritten() && value.size() >= shortestUniqueToken
+        && value != twin.token().parts.value(0) && step.reply().contains(value);
+}
+
 bool ProgramHold::isReadAsData() const
 {
     const auto reads = [this](const ProgramStep& step) { return step.name().contains("GET") && step.names(key); };

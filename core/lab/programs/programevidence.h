@@ -120,6 +120,8 @@ struct ProgramHold {
     [[nodiscard]] bool overlaps(const ProgramHold& other) const;
     /// Whether the release can compare the token, or directly follows a read of it.
     [[nodiscard]] bool hasCheckedRelease() const;
+    /// Whether `step` reads the run's token back from another key. `twin` shows that the token is unique.
+    [[nodiscard]] bool readsCopyOfToken(const ProgramStep& step, const ProgramHold& twin) const;
     /// Whether the run reads or edits the value for another purpose than the release.
     [[nodiscard]] bool isReadAsData() const;
     /// Whether the value is a word such as "1" or "locked", a time or the key's own ID, which no cache would store.

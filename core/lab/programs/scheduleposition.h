@@ -20,6 +20,7 @@ struct SchedulePosition {
     bool meetsWaningLock = false; ///< little of the other holder's TTL is left
     std::optional<LockStart> decay {}; ///< the lock gets into this state instead of passing to another holder
     std::shared_ptr<const SchedulePosition> origin {}; ///< where the lock of the model decayed; null if it did not
+    QByteArray tokenRead {}; ///< if not empty, the lock already passes before the preceding read of this shape
 
     [[nodiscard]] const ProgramStep& step() const { return model.steps[index]; }
     [[nodiscard]] bool followsSignal() const { return model.signaledAt && step().sentAt() > *model.signaledAt; }

@@ -735,6 +735,11 @@ void CliStressVerdictsTest::addSidePaths()
         "((${reply%%:*} < now)) || exit; token=$reply release; acquire || [[ $reply == -* ]] || exit; };"
         "echo done; release",
         "1", "acquire_error is undecided");
+    addRow("the token comes from a shared key", work,
+        "acquire || exit; r HSET status run $token; echo done; r HGET status run; token=$reply; release",
+        "4 late_release", "");
+    addRow("a shared key only records the token", work,
+        "acquire || exit; r HSET status run $token; echo done; r HGET status run; release", "0", "no mistake");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
