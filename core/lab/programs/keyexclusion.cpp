@@ -110,13 +110,26 @@ Task<> KeyExclusion::checkExclusion()
 
     // A marker, or the lock of another job, rightly lets the work go on.
     const bool printsLikeWork = std::ranges::any_of(m_rival.lines, &ProgramLine::matchesWork);
-    const bool repeatsWrites
-        = m_refusal->repeatsWrites && !m_refusal->hasTakenOver && (printsLikeWork || !m_refusal->hasSkippedWork());
+    const bool repeatsWrites = m_refusal->repeatsWrites && !m_refusal->hasTakenOver
+        && (printsLikeWork || !m_refusal->hasSkippedWork() || resetsDataOfHolder());
     if ((!isAbsent || repeatsWrites) && m_isLock && m_work.belongsToKey()
         && (m_hold.isReleased() || hasLockName(m_key)))
         noteRepeatedWork();
     if (m_stopsWork)
         co_await checkWakeUp();
+}
+
+// Whether the refused run deleted or overwrote a key on which a holder then goes on to work.
+bool KeyExclusion::resetsDataOfHolder() const
+{
+    const ProgramTrace refused = m_rival.between(m_refusal->attempt.sentAt());
+    return std::ranges::any_of(m_hold.steps, [&](const ProgramStep& reset) {
+        const auto continues = [&reset](const ProgramStep& write) {
+            return write.sentAt() > reset.sentAt() && write.names(ProgramKey { reset.database, reset.keys.value(0) });
+        };
+        const bool resets = reset.isPlainSet() || (!reset.mayDelete.isEmpty() && !reset.mayCompare);
+        return resets && std::ranges::any_of(m_refusal->work, continues) && refused.find(reset.shape);
+    });
 }
 
 // A third run may take the lock between a release and the waiter that it wakes.

@@ -53,6 +53,7 @@ private:
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     [[nodiscard]] bool mayIgnoreRefusal() const;
+    [[nodiscard]] bool resetsDataOfHolder() const;
     Task<> checkIgnoredRefusal();
     Task<> checkWakeUp();
     void judgeExclusionByWrites();

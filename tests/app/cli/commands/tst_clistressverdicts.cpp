@@ -740,6 +740,10 @@ void CliStressVerdictsTest::addSidePaths()
         "4 late_release", "");
     addRow("a shared key only records the token", work,
         "acquire || exit; r HSET status run $token; echo done; r HGET status run; release", "0", "no mistake");
+    addRow("a refused run clears the holder's list", work,
+        "acquire && held=1; r DEL rows; r RPUSH rows head; [[ $held ]] || exit; r RENAME rows table; echo done; "
+        "release",
+        "0", "A refused run repeats");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
