@@ -119,6 +119,32 @@ void KeyExamination::noteUnseenWrites()
                            "releases it before that line."),
             StressText::tr(
                 "Do all of the work during the hold, or match a line that is printed only during the hold."));
+    else if (m_isOwn && writesBackAfterRelease())
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("A write follows the release"),
+            StressText::tr("The program reads a key during the hold, but writes that key only after the release."),
+            StressText::tr("If the lock protects that key, send the write before the release."));
+}
+
+bool KeyExamination::writesBackAfterRelease() const
+{
+    QSet<ProgramKey> read;
+    for (const ProgramStep& step : m_hold.steps) {
+        const ProgramKey key { step.database, step.keys.value(0) };
+        if (step.hasWritten())
+            read.remove(key);
+        else if (!step.keys.isEmpty() && !step.hasWriteCommand && !step.mayCompare && !step.names(m_key))
+            read.insert(key);
+    }
+
+    for (const ProgramSteps later = m_context.second.between(m_hold.releasedAt()).steps;
+         const ProgramStep& step : later) {
+        const auto isRead = [&](const QByteArray& name) { return read.contains(ProgramKey { step.database, name }); };
+        if (step.isConditional && step.hasWritten())
+            break; // it may take another lock
+        if (step.hasWritten() && std::ranges::any_of(step.keys, isRead) && !m_exclusion.rival().find(step.shape))
+            return true;
+    }
+    return false;
 }
 
 bool KeyExamination::showsProtectedWork() const

@@ -36,6 +36,8 @@ private:
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
     void noteUnseenWrites();
+    /// Whether holders write a key after the release that they have only read during the hold, unlike a refused run.
+    [[nodiscard]] bool writesBackAfterRelease() const;
     /// With `hasDeadline`, a time in the value also ends the lease.
     void checkLease(const ProgramTrace& run, bool hasDeadline);
 

@@ -744,6 +744,8 @@ void CliStressVerdictsTest::addSidePaths()
         "acquire && held=1; r DEL rows; r RPUSH rows head; [[ $held ]] || exit; r RENAME rows table; echo done; "
         "release",
         "0", "A refused run repeats");
+    addRow("a value is written back after the release", work,
+        "acquire || exit; r GET total; echo done; release; r INCRBY total 12", "0", "only after the release");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
