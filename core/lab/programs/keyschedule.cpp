@@ -59,7 +59,8 @@ Task<SchedulePositions> KeySchedule::findPositions()
     SchedulePositions positions;
     auto canPass = containsBy(m_models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
     const SchedulePositions all = schedulePositionsOf(m_models, m_key);
-    for (const SchedulePosition& position : all) {
+    for (SchedulePosition position : all) {
+        position.isGuard = m_guards.contains(position.step().sentAt());
         const SnapshotKey* const held = position.step().stateBefore(m_key);
         const bool isPermanent = position.role != CommandRole::Attempt && held && held->ttlMs < 0;
         const bool isFirstAttempt = position.model.start == LockStart::Free && position.earlierHolds == 0
@@ -184,6 +185,11 @@ Task<> KeySchedule::offerDecays(SchedulePositions usual)
         const auto hasLock = [this](const ProgramStep& step) { return step.stateAfter(m_key) != nullptr; };
         if (outcome.metStep().readsValue() && std::ranges::none_of(outcome.trace.steps.mid(outcome.met), hasLock))
             m_lapses += outcome;
+
+        const SchedulePosition& position = outcome.position;
+        if (position.role == CommandRole::Read && position.decay == LockStart::Lost && outcome.trace.hasFinished()
+            && !m_work.appearsIn(outcome.trace, outcome.metStep().sentAt()))
+            m_guards += position.step().sentAt();
     }
 }
 

@@ -49,6 +49,7 @@ private:
     KeyExclusion& m_exclusion;
     QList<ProgramTrace> m_models;
     QList<ScheduleOutcome> m_lapses;
+    QList<SteadyTime> m_guards; ///< when the models sent the commands that are SchedulePosition::isGuard
 };
 
 } // namespace lockscope

@@ -118,6 +118,11 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
             judgeLateHarm(outcome, outcomes);
         else if (outcome.position.role != CommandRole::Read || omitsRenewal(outcome, outcomes, m_key))
             judgeHarmlessWrite(outcome);
+        else if (outcome.position.isGuard && m_exclusion.stopsWork()
+            && m_work.appearsIn(outcome.trace, outcome.metStep().sentAt()))
+            m_checks.remark(ProgramCheck::LateRenewal, StressText::tr("Another holder's lock passes for the run's own"),
+                StressText::tr("A run stops its work if the lock is gone, but not if another holder has it."),
+                StressText::tr("Compare the lock's value with the run's token."));
         if (m_checks.convictions() > convictions)
             failed.append(outcome.position);
     }

@@ -746,6 +746,9 @@ void CliStressVerdictsTest::addSidePaths()
         "0", "A refused run repeats");
     addRow("a value is written back after the release", work,
         "acquire || exit; r GET total; echo done; release; r INCRBY total 12", "0", "only after the release");
+    addRow("any lock passes the guard", work,
+        "acquire || exit; r EXISTS $key; [[ $reply == :1 ]] || exit; echo done; release", "0",
+        "but not if another holder has it");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
