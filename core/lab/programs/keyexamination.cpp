@@ -51,6 +51,9 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
         co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, [this] { return crashBeforeTtl(); });
     positions = co_await runSchedule(positions, !suspects.isEmpty());
 
+    if (suspects.isEmpty() && m_hold.hasExited && m_exclusion.refusal()->hasWaited && !m_exclusion.refusal()->harm)
+        co_await signalWaiter();
+
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         if (!co_await m_exclusion.isDecidedByPrivateServer()) {
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
@@ -284,6 +287,27 @@ void KeyExamination::judgeCrash(const ProgramStep& acquisition, const ProgramTra
     m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
     m_checks.noteRefusal(programB, steps.first());
     m_checks.convict(check, Mistake::TtlSetSeparately);
+}
+
+// A handler of SIGTERM may release the lock although the run only waits for it.
+Task<> KeyExamination::signalWaiter()
+{
+    constexpr Milliseconds handlerTime { 2000 };
+    ProgramRun run(m_context, m_plan);
+    run.endWithSignal(handlerTime);
+    if (!co_await run.runUpTo([this](const ProgramStep& step) { return step.shape == m_hold.attemptShape(); }))
+        co_return;
+
+    co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, lastingLease);
+    co_await run.pass();
+    run.endBy(steadyNow());
+    const bool hasHarmed = co_await run.finish([this](const ProgramStep& step) { return step.harms(m_key); });
+    m_context.scheduledWrites[m_key].insert(run.trace().writesOn(m_key));
+    if (hasHarmed)
+        m_checks.block(ProgramCheck::RefusedAttempt,
+            StressText::tr("A run that got SIGTERM while it waited for %1 changed the holder's lock. In the signal "
+                           "handler, release the lock only if it has the run's token.")
+                .arg(m_checks.keyText()));
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one. Each later hold that

@@ -44,6 +44,7 @@ private:
     // The schedules return what repeatMissedRuns() expects.
     Task<QString> crashBeforeTtl();
     void judgeCrash(const ProgramStep& acquisition, const ProgramTrace& successor, bool isAged);
+    Task<> signalWaiter();
     Task<> checkOutages();
     /// `hasWorked` is set if the program worked without its lock.
     Task<QString> checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked);

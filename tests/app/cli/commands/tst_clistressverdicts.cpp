@@ -749,6 +749,9 @@ void CliStressVerdictsTest::addSidePaths()
     addRow("any lock passes the guard", work,
         "acquire || exit; r EXISTS $key; [[ $reply == :1 ]] || exit; echo done; release", "0",
         "but not if another holder has it");
+    addRow("a stopped waiter deletes the lock", work,
+        "trap 'r DEL $key; exit' TERM; acquire || { sleep 0.3; acquire; } || exit; echo done; release", "1",
+        "got SIGTERM while it waited");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
