@@ -78,7 +78,26 @@ Task<SchedulePositions> KeySchedule::findPositions()
             m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
-    co_return positions + tokenReadsBefore(positions);
+    co_return positions + tokenReadsBefore(positions) + besideLongerLocks(positions);
+}
+
+// A command on two locks may check only the one that expires later.
+SchedulePositions KeySchedule::besideLongerLocks(SchedulePositions writes) const
+{
+    writes.removeIf([this](const SchedulePosition& write) {
+        const SnapshotKey* const held = write.step().stateBefore(m_key);
+        const auto outlives = [&](const SnapshotKey& other) {
+            return other.ttlMs > held->ttlMs * 3 / 2
+                && m_context.createdKeys.contains(ProgramKey { other.database, other.name });
+        };
+        return !write.isRequired || write.role == CommandRole::Attempt || !held || held->ttlMs < 0
+            || std::ranges::none_of(write.step().before.keys, outlives);
+    });
+    for (SchedulePosition& write : writes) {
+        write.keepsOtherKeys = true;
+        write.isRequired = false;
+    }
+    return writes;
 }
 
 // A run that fetches its token from a shared key gets the next holder's, if the lock has passed by then.
@@ -330,7 +349,7 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     ProgramRun run(m_context, m_plan);
     if (!co_await runUpTo(run, position))
         co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
-    if (position.role != CommandRole::Attempt)
+    if (position.role != CommandRole::Attempt && !position.keepsOtherKeys)
         co_await decay(run, position.decay.value_or(LockStart::Lost));
 
     ScheduleOutcome outcome { .position = position, .met = run.trace().steps.size() };

@@ -34,6 +34,7 @@ private:
     Task<> offerDecays(SchedulePositions usual);
     [[nodiscard]] bool hasSpareRuns() const { return m_context.runs < m_context.budget.runs / 2; }
     [[nodiscard]] SchedulePositions tokenReadsBefore(const SchedulePositions& writes) const;
+    [[nodiscard]] SchedulePositions besideLongerLocks(SchedulePositions writes) const;
     void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);

@@ -18,6 +18,7 @@ struct SchedulePosition {
     CommandRole role = CommandRole::Attempt;
     bool isRequired = false; ///< no earlier position has this write
     bool isGuard = false; ///< a read after which the work stops if the lock is gone
+    bool keepsOtherKeys = false; ///< only this lock expires, because the command names another that outlives it
     bool meetsWaningLock = false; ///< little of the other holder's TTL is left
     std::optional<LockStart> decay {}; ///< the lock gets into this state instead of passing to another holder
     std::shared_ptr<const SchedulePosition> origin {}; ///< where the lock of the model decayed; null if it did not

@@ -356,6 +356,10 @@ void ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<
         excuse(check, outcome, cleanupText());
     else if (direct && !isRelease && !isLease() && !keepsOwnerName(direct->position.step(), m_hold))
         excuse(check, outcome, StressText::tr("The command may store a result, but work follows it."));
+    else if (outcome.position.keepsOtherKeys)
+        excuse(check, outcome,
+            StressText::tr("The run still had a lock with a longer TTL, which protects the command only if every "
+                           "holder takes it."));
     else if (harm.mayReadClock)
         excuse(check, outcome, StressText::tr("The result may depend on the time that the lab skipped."));
     else

@@ -752,6 +752,11 @@ void CliStressVerdictsTest::addSidePaths()
     addRow("a stopped waiter deletes the lock", work,
         "trap 'r DEL $key; exit' TERM; acquire || { sleep 0.3; acquire; } || exit; echo done; release", "1",
         "got SIGTERM while it waited");
+    addRow("only the longer of two locks is checked", work,
+        "r SET job $token NX EX 600; [[ $reply == +OK ]] && acquire || exit; echo done;"
+        "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1], KEYS[2])\" 2 job $key "
+        "$token",
+        "1", "a lock with a longer TTL");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
