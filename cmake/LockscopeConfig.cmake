@@ -24,6 +24,8 @@ pkg_check_modules(hiredis REQUIRED IMPORTED_TARGET hiredis>=0.14.1)
 find_package(tl-expected REQUIRED)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(ncurses REQUIRED ncursesw)
 
 # Later forms hold the date of each file, and a program would differ with every checkout.
@@ -74,14 +76,26 @@ function(lockscope_add_library target)
         add_library(${target} STATIC ${ARGN})
     endif()
 endfunction()
+# A conda installation carries its runtime. Shared libraries and sanitizers need the one that the whole process uses.
+if(LOCKSCOPE_STATIC_RUNTIME AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+        AND NOT (LOCKSCOPE_CONDA_ENVIRONMENT OR LOCKSCOPE_SHARED OR LOCKSCOPE_SANITIZE))
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -static-libstdc++ LOCKSCOPE_HAS_STATIC_RUNTIME) # some distributions package it separately
+    if(LOCKSCOPE_HAS_STATIC_RUNTIME)
+        # Qt still loads the system's libstdc++. The copy exports nothing, so that it replaces no part of that library.
+        set(LOCKSCOPE_RUNTIME_OPTIONS -static-libstdc++ -static-libgcc LINKER:--exclude-libs,libstdc++.a)
+    endif()
+endif()
+# Sets the link options of a program that is installed.
+function(lockscope_link_program target)
+    target_link_options(${target} PRIVATE ${LOCKSCOPE_RUNTIME_OPTIONS} ${LOCKSCOPE_QUICK_PROGRAM_OPTIONS})
+endfunction()
 if(LOCKSCOPE_QUICK_BUILD)
     include(LockscopeQuickBuild)
 else()
     # Optimization and the linker are the packager's choice. As in the quick build, these targets go without a warning that
-    # GCC 14 gives wrongly when an expected that holds an error is moved.
+    # GCC gives wrongly when an expected that holds an error is moved.
     set(LOCKSCOPE_LIGHTLY $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-    function(lockscope_link_program target)
-    endfunction()
     function(lockscope_run_moc target)
         set_target_properties(${target} PROPERTIES AUTOMOC ON)
     endfunction()
@@ -159,14 +173,21 @@ function(lockscope_compile_in_batches target)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
+# Uses the precompiled header of `source`, if it has one.
+function(lockscope_reuse_headers target source)
+    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+        target_precompile_headers(${target} REUSE_FROM ${source})
+    endif()
+endfunction()
+
 # Uses the precompiled header of the core. Large batches have none: all cores would wait for it longer than it saves.
 function(lockscope_reuse_core_headers target)
     if(NOT LOCKSCOPE_LARGE_BATCHES)
         target_compile_options(${target} PRIVATE ${hiredis_CFLAGS_OTHER}) # the header was compiled with these
         if(LOCKSCOPE_MODULES)
-            target_precompile_headers(${target} REUSE_FROM lockscope_base)
+            lockscope_reuse_headers(${target} lockscope_base)
         else()
-            target_precompile_headers(${target} REUSE_FROM lockscope_fast)
+            lockscope_reuse_headers(${target} lockscope_fast)
         endif()
     endif()
 endfunction()

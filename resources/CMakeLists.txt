@@ -54,13 +54,16 @@ qt_add_resources(${core_library} families PREFIX "/families" BASE families OPTIO
     FILES families/shipped.conf families/words.conf)
 qt_add_resources(${core_library} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
-# For those who watch with Prometheus, and for systemd: docs/reference/monitoring.md.
+# For those who watch with Prometheus, and for systemd: docs/reference/recorder.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope")
 install(FILES "systemd/lockscope-record@.service" DESTINATION lib/systemd/system)
 install(FILES systemd/lockscope.sysusers DESTINATION lib/sysusers.d RENAME lockscope.conf)
 install(FILES systemd/lockscope-record.service DESTINATION lib/systemd/user)
 set(launchers "lib/systemd/system/lockscope-record@.service" lib/systemd/user/lockscope-record.service)
+
+# For scripts that read --json: docs/reference/json.md.
+install(FILES output.schema.json DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope")
 
 if(LOCKSCOPE_GUI)
     file(GLOB icons CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" icons/*.svg)

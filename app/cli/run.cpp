@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/run.h"
 
-#include "base/errortext.h"
 #include "base/files/textfile.h"
 #include "base/text/bytetext.h"
 #include "base/version.h"
@@ -17,6 +16,7 @@
 #include "cli/session/shortkeys.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
+#include "errors/errortext.h"
 #include "sharing/sharesocket.h"
 
 #include <QLoggingCategory>
@@ -114,6 +114,9 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
 
 Result<int> runWithWholeKeys(Command& command, Session& session)
 {
+    if (const Status guarded = applySavedMasters(session); !guarded)
+        return fail(guarded.error());
+
     const bool hasKeys = QByteArrayView(command.facts().synopsis).contains("KEY");
     const Status found = command.findsKeysOnServer() ? findWholeKeys(session, hasKeys) : Status();
     return found.and_then([&] { return command.run(session); });

@@ -154,6 +154,8 @@ void AlertFileParser::beginSection(const QString& line)
     static const QRegularExpression anyRule(
         QStringLiteral(R"(^\[\s*rule\s+([^\]\s][^\]]{0,79}))"), QRegularExpression::CaseInsensitiveOption);
     m_ruleSection = anyRule.match(line).captured(1).trimmed();
+    if (m_ruleSection.isEmpty() && line.mid(1).trimmed().startsWith(u"rule", Qt::CaseInsensitive))
+        m_ruleSection = line.left(80); // a rule without a name is known by its header
 
     static const QRegularExpression form(
         QStringLiteral(R"(^\[\s*(rule|hook)\s+([A-Za-z0-9][A-Za-z0-9._-]{0,39})\s*\]\s*([#;].*)?$)"),
@@ -410,11 +412,7 @@ void AlertFileParser::readStates(const QString& value)
 
 void AlertFileParser::readTime(const QString& value, Milliseconds& time)
 {
-    QString typed = value.toLower();
-    typed.remove(QLatin1Char(' '));
-    static const QRegularExpression longUnit(QStringLiteral("(?<=\\d)(?!ms$)(s|m|h|d)(ec|in|our|ay|econd|inute)?s?$"));
-    typed.replace(longUnit, QStringLiteral("\\1"));
-    if (const std::optional<Milliseconds> read = typedDuration(typed, 1s))
+    if (const std::optional<Milliseconds> read = typedDuration(QString(value).remove(u' '), 1s))
         time = *read;
     else
         fault(AlertText::tr("'%1': expected a duration such as 500ms, 30s, 5m, 2h or 1d").arg(value));

@@ -52,7 +52,8 @@ HookRun runFromJson(const QJsonObject& json)
 /// An object that one of our own files holds; empty where there is no file.
 Result<QJsonObject> readObject(const QString& path)
 {
-    return readVersionedJson(path, mostStateBytes, { .newest = stateVersion, .oldest = 0 });
+    return readVersionedJson(
+        path, mostStateBytes, { .newest = stateVersion, .oldest = 0, .store = JsonStore::AlertState });
 }
 
 /// An object of this version, whose fields `write` adds.
@@ -98,12 +99,9 @@ void writeStoredSpot(JsonWriter& json, const BlindSpot& spot)
     json.endArray();
 }
 
-/// Older files say only whether the coverage was partial.
 Coverage storedCoverage(const QJsonObject& state)
 {
     const QJsonArray spots = state.value(QStringLiteral("blind_spots")).toArray();
-    if (spots.isEmpty() && state.value(QStringLiteral("partial")).toBool())
-        return {};
     Coverage coverage = Coverage::complete();
     for (const QJsonValue& spot : spots)
         coverage.add({ blindSpotKind(spot[0].toString()).value_or(BlindSpot::Kind::NotAssessed), spot[1].toString(),
@@ -246,7 +244,6 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
     return saveObject(files.state, [&](JsonWriter& json) {
         writeMoment(json, "saved_at", state.savedMs);
         json.field("heartbeat_ms", state.heartbeatMs);
-        json.field("partial", !state.remarks.coverage.isComplete());
         json.array("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
         json.array("remarks", state.remarks.lines);
         json.field("process", QCoreApplication::applicationPid());

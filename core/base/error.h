@@ -6,8 +6,8 @@
 
 namespace lockscope {
 
-/// What went wrong, as far as a caller may want to branch on it. Every kind has a text and a remedy (errortext.h), a
-/// stable name for JSON and an exit status; a test walks the enumeration.
+/// What went wrong, as far as a caller may want to branch on it. Every kind has a text and a remedy
+/// (errors/errortext.h), a stable name for JSON and an exit status; a test walks the enumeration.
 enum class ErrorKind : quint8 {
     Usage, ///< the request itself makes no sense
     Resolve, ///< the host name is unknown
@@ -42,7 +42,7 @@ enum class ErrorKind : quint8 {
 };
 inline constexpr int errorKindCount = int(ErrorKind::Internal) + 1;
 
-/// What exactly is wrong with a server, or with what stands before it (diagnosis.h).
+/// What exactly is wrong with a server, or with what stands before it (errors/diagnosis.h).
 enum class Trouble : quint8;
 
 /// What an error's kind does not tell, but a caller or the advice depends on. It changes no name and no exit code.
@@ -75,7 +75,7 @@ struct Error {
 
 /// Makes an Error without a server's word in it.
 [[nodiscard]] Error makeError(ErrorKind kind, const QString& detail = {}, const QString& endpoint = {});
-/// Classifies an error reply by its first word (redis-facts 9.2): `reply` without the leading `-`.
+/// Classifies an error reply by its first word: `reply` without the leading `-`.
 [[nodiscard]] Error errorFromReply(const QByteArray& reply, const QString& endpoint = {});
 
 /// A link that broke with this does not come back by itself: somebody has to change rights, keys or passwords first.
@@ -110,7 +110,7 @@ struct Error {
 
 /// Stable snake_case name of a kind for `{"error":{"code":…}}`.
 [[nodiscard]] QLatin1StringView errorName(ErrorKind kind);
-/// Exit status of lockscope-cli for a kind (contract, section 2).
+/// Exit status of lockscope-cli for a kind (docs/reference/command-line.md).
 [[nodiscard]] int exitStatus(ErrorKind kind);
 
 } // namespace lockscope

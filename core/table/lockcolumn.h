@@ -32,7 +32,7 @@ inline constexpr int lockColumnCount = int(LockColumn::Count);
 
 /// How a front end writes cell values.
 struct LockCellStyle {
-    int longestKey = 0; ///< characters
+    int longestKey = 0; ///< characters; 0: no limit
     int longestHolder = 0; ///< characters, also of tokens
     QString (*duration)(Milliseconds) = nullptr;
     QString unknown {}; ///< replaces a value that is not known
@@ -94,5 +94,8 @@ struct LockSort {
 
     friend bool operator==(const LockSort&, const LockSort&) = default;
 };
+
+/// What is wrong first, then what is held longest: a row moves only when a lock begins, ends or goes wrong.
+inline constexpr LockSort usualLockSort { LockColumn::State, Qt::DescendingOrder };
 
 } // namespace lockscope

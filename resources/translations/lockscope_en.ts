@@ -556,20 +556,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>no token (%1 bytes)</source>
-        <translation>
-            <numerusform>no token (%1 byte)</numerusform>
-            <numerusform>no token (%1 bytes)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 elements)</source>
-        <translation>
-            <numerusform>no token (%1 element)</numerusform>
-            <numerusform>no token (%1 elements)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>
@@ -798,6 +784,13 @@
         <translation>
             <numerusform>This table is %n minute old. Click Diagnose to see the current clients.</numerusform>
             <numerusform>This table is %n minutes old. Click Diagnose to see the current clients.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old.</source>
+        <translation>
+            <numerusform>This table is %n minute old.</numerusform>
+            <numerusform>This table is %n minutes old.</numerusform>
         </translation>
     </message>
 </context>
@@ -1630,6 +1623,23 @@
         <translation>
             <numerusform>Paused · %Ln change pending</numerusform>
             <numerusform>Paused · %Ln changes pending</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Story</name>
+    <message numerus="yes">
+        <source>The history has %Ln holds.</source>
+        <translation>
+            <numerusform>The history has %Ln hold.</numerusform>
+            <numerusform>The history has %Ln holds.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln holds expired.</source>
+        <translation>
+            <numerusform>%Ln hold expired.</numerusform>
+            <numerusform>%Ln holds expired.</numerusform>
         </translation>
     </message>
 </context>

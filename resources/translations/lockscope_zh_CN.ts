@@ -539,6 +539,10 @@
         <source>a Kubernetes Secret requires a Kubernetes target</source>
         <translation>Kubernetes Secret 需要 Kubernetes 目标</translation>
     </message>
+    <message>
+        <source>the file is larger than %1 KiB</source>
+        <translation>文件大于 %1 KiB</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AcquireDialog</name>
@@ -4814,6 +4818,14 @@
             <numerusform>另有 %n 次持有因释放或淘汰而结束。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 has no TTL, but is too recent to judge.</source>
+        <translation>%1 没有 TTL，但时间太短，尚无法判断。</translation>
+    </message>
+    <message>
+        <source>Locks like %1 have no TTL, but are too recent to judge.</source>
+        <translation>类似 %1 的锁没有 TTL，但时间太短，尚无法判断。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -5889,10 +5901,6 @@ are recorded here before any command is sent to the server.</source>
         </translation>
     </message>
     <message>
-        <source>probably</source>
-        <translation>可能有</translation>
-    </message>
-    <message>
         <source>clients keep accessing the key</source>
         <translation>客户端在不断访问该键</translation>
     </message>
@@ -6118,6 +6126,10 @@ are recorded here before any command is sent to the server.</source>
         <source>held by %1</source>
         <translation>由 %1 持有</translation>
     </message>
+    <message>
+        <source>probably at least 1</source>
+        <translation>可能至少 1 个</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
@@ -6249,52 +6261,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>%1 的密码： </translation>
     </message>
     <message>
-        <source>key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>family</source>
-        <translation>锁类</translation>
-    </message>
-    <message>
-        <source>confidence</source>
-        <translation>置信度</translation>
-    </message>
-    <message>
-        <source>token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>值</translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 bytes)</source>
-        <translation>
-            <numerusform>没有令牌（%1 字节）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>owner</source>
-        <translation>所有者</translation>
-    </message>
-    <message>
-        <source>remaining</source>
-        <translation>剩余时间</translation>
-    </message>
-    <message>
-        <source>idle</source>
-        <translation>空闲时间</translation>
-    </message>
-    <message>
         <source>live</source>
         <translation>实时</translation>
     </message>
@@ -6319,36 +6285,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>standard output: %1</source>
         <translation>标准输出：%1</translation>
-    </message>
-    <message>
-        <source>mode</source>
-        <translation>模式</translation>
-    </message>
-    <message>
-        <source>holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message numerus="yes">
-        <source>no token (%1 elements)</source>
-        <translation>
-            <numerusform>没有令牌（%1 个元素）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>free</source>
-        <translation>空闲</translation>
-    </message>
-    <message>
-        <source>fence</source>
-        <translation>防护令牌</translation>
-    </message>
-    <message>
-        <source>waiters</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>beside</source>
-        <translation>旁边的键</translation>
     </message>
     <message>
         <source>PATTERN</source>
@@ -6515,14 +6451,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>故障：</translation>
     </message>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>vote</source>
-        <translation>投票</translation>
-    </message>
-    <message>
         <source>not run</source>
         <translation>未运行</translation>
     </message>
@@ -6607,18 +6535,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>  and %1 more holders</source>
         <translation>  以及另外 %1 个持有者</translation>
-    </message>
-    <message>
-        <source>doubt</source>
-        <translation>疑点</translation>
-    </message>
-    <message>
-        <source>holders</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>together</source>
-        <translation>同属一锁</translation>
     </message>
     <message>
         <source>unknown option %1</source>
@@ -6811,14 +6727,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>see %1</source>
         <translation>见 %1</translation>
-    </message>
-    <message>
-        <source>held for</source>
-        <translation>已持有</translation>
-    </message>
-    <message>
-        <source>alive?</source>
-        <translation>存活？</translation>
     </message>
     <message>
         <source>pending</source>
@@ -7025,10 +6933,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Release</source>
         <translation>释放</translation>
-    </message>
-    <message>
-        <source>the lock is not held at this time</source>
-        <translation>该锁当前未被持有</translation>
     </message>
     <message>
         <source>Release it anyway? Type yes: </source>
@@ -7477,18 +7381,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>do not ask for confirmation</source>
         <translation>跳过确认</translation>
-    </message>
-    <message>
-        <source>not a lock: no evidence found</source>
-        <translation>不是锁：未发现依据</translation>
-    </message>
-    <message>
-        <source>possible lock: listed only with --possible</source>
-        <translation>疑似锁：仅在使用 --possible 时列出</translation>
-    </message>
-    <message>
-        <source>no TTL: the lock will never expire</source>
-        <translation>无 TTL：该锁永不过期</translation>
     </message>
     <message>
         <source>show the details of one lock</source>
@@ -8747,18 +8639,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>从此 Kubernetes Secret 读取密码</translation>
     </message>
     <message>
-        <source>fingerprint</source>
-        <translation>指纹</translation>
-    </message>
-    <message>
-        <source>problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
         <source>failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3
 </source>
         <translation>失败的尝试次数：%1，被中断的尝试次数：%2，结束时仍在等待的客户端数：%3
@@ -9681,10 +9561,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>数字形式的 AUDIT_ID</translation>
     </message>
     <message>
-        <source>next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
         <source>Connection options</source>
         <translation>连接选项</translation>
     </message>
@@ -10027,14 +9903,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此服务器还有另一份记录。要读取它，请添加 --in %1</translation>
     </message>
     <message>
-        <source>stored</source>
-        <translation>存储内容</translation>
-    </message>
-    <message>
-        <source>lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
         <source>print the commands for KEY as they arrive, without tokens or values</source>
         <translation>实时输出针对 KEY 的命令，不含令牌和值</translation>
     </message>
@@ -10045,18 +9913,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the trace saw no command for %1</source>
         <translation>追踪未发现针对 %1 的命令</translation>
-    </message>
-    <message>
-        <source>clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>endings</source>
-        <translation>结束方式</translation>
-    </message>
-    <message>
-        <source>unknown: none was recorded</source>
-        <translation>未知：没有记录</translation>
     </message>
     <message>
         <source>(acquired by an unidentified client after %1)</source>
@@ -10161,14 +10017,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>恢复成功的主节点数量不足</translation>
     </message>
     <message>
-        <source>%1 Run: %2</source>
-        <translation>%1请运行：%2</translation>
-    </message>
-    <message>
-        <source>%1; held for %2</source>
-        <translation>%1；已持有 %2</translation>
-    </message>
-    <message>
         <source>Verdict</source>
         <translation>结论</translation>
     </message>
@@ -10215,14 +10063,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>actions may be missing, because the audit log cannot be read: %1</source>
         <translation>无法读取审计日志，因此可能缺少操作记录：%1</translation>
-    </message>
-    <message>
-        <source>lock: a trace found that it blocks clients</source>
-        <translation>锁：追踪发现它阻塞了客户端</translation>
-    </message>
-    <message>
-        <source>deadline</source>
-        <translation>截止时间</translation>
     </message>
     <message>
         <source>Use --verbose for further steps.</source>
@@ -10447,10 +10287,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请使用 &apos;manual bash&apos;、&apos;manual zsh&apos; 或 &apos;manual fish&apos; 获取补全脚本，使用 &apos;manual man&apos; 获取 man 手册页</translation>
     </message>
     <message>
-        <source>multi-lock</source>
-        <translation>联锁</translation>
-    </message>
-    <message>
         <source>With --expect, a failed check changes the exit code only with --fail-on-findings.</source>
         <translation>使用 --expect 时，只有加上 --fail-on-findings，失败的检查才会改变退出码。</translation>
     </message>
@@ -10547,6 +10383,66 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the check is inconclusive: %1</source>
         <translation>检查没有结论：%1</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁组件</translation>
+    </message>
+    <message>
+        <source>Confidence</source>
+        <translation>置信度</translation>
+    </message>
+    <message>
+        <source>Doubt</source>
+        <translation>疑点</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>Decoded</source>
+        <translation>解码内容</translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation>空闲</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>空闲时间</translation>
+    </message>
+    <message>
+        <source>%1 since the key was last read or written</source>
+        <translation>距该键上次被读写已有 %1</translation>
+    </message>
+    <message>
+        <source>Fence</source>
+        <translation>防护令牌</translation>
+    </message>
+    <message>
+        <source>Together</source>
+        <translation>同属一锁</translation>
+    </message>
+    <message>
+        <source>Multi-lock</source>
+        <translation>联锁</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
 </context>
 <context>
@@ -12001,6 +11897,16 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>此表是 %n 分钟前的数据。点击“诊断”可查看当前的客户端。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Check whether this client is slow. The trace was too short to confirm that.</source>
+        <translation>请检查该客户端是否较慢。追踪时间太短，无法确认这一点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This table is %n minutes old.</source>
+        <translation>
+            <numerusform>此表是 %n 分钟前的数据。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>
@@ -12182,6 +12088,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>You have released this lock. To release it again, select it in the list.</source>
         <translation>您已释放此锁。要再次释放，请在列表中选择它。</translation>
+    </message>
+    <message>
+        <source>To release your hold, select it in the list and click Release.</source>
+        <translation>要释放您持有的锁，请在列表中选中它，然后单击“释放”。</translation>
     </message>
 </context>
 <context>
@@ -16487,10 +16397,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>隐藏令牌和主机</translation>
     </message>
     <message>
-        <source>Trace this lock</source>
-        <translation>追踪此锁</translation>
-    </message>
-    <message>
         <source>Lockscope could not scan all keys for %1. Search for the whole key instead.</source>
         <translation>Lockscope 无法扫描全部键来查找 %1。请改为搜索完整的键。</translation>
     </message>
@@ -16807,6 +16713,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Usual: %1</source>
         <translation>通常：%1</translation>
     </message>
+    <message>
+        <source>Letters such as A stand for tokens.</source>
+        <translation>A 等字母代表令牌。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldSteps</name>
@@ -17102,10 +17012,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>存活？</translation>
     </message>
     <message>
-        <source>Waiting</source>
-        <translation>等待</translation>
-    </message>
-    <message>
         <source>Fencing</source>
         <translation>防护</translation>
     </message>
@@ -17230,14 +17136,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: different holder</source>
         <translation>已跳过：持有者不同</translation>
-    </message>
-    <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
     </message>
     <message>
         <source>%1 (new TTL: %2)</source>
@@ -17481,10 +17379,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>probably</source>
-        <translation>可能有</translation>
-    </message>
-    <message>
         <source>none seen</source>
         <translation>未发现</translation>
     </message>
@@ -17527,6 +17421,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>probably at least 1</source>
+        <translation>可能至少 1 个</translation>
     </message>
 </context>
 <context>
@@ -17698,6 +17596,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>unknown; last used at %1</source>
         <translation>未知；上次使用于 %1</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待</translation>
     </message>
 </context>
 <context>
@@ -17935,6 +17845,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>List each repetition</source>
         <translation>逐条列出重复项</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::IniFile</name>
+    <message>
+        <source>the file contains null bytes; save it with UTF-8 encoding</source>
+        <translation>文件包含空字节；请以 UTF-8 编码保存</translation>
     </message>
 </context>
 <context>
@@ -25746,14 +25663,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此时段内没有录制到持有。</translation>
     </message>
     <message>
-        <source>%1 at %2: %3.</source>
-        <translation>%1（%2）：%3。</translation>
-    </message>
-    <message>
-        <source>Recorded holds: %L1. Expired: %L2.</source>
-        <translation>已录制的持有：%L1。过期：%L2。</translation>
-    </message>
-    <message>
         <source>client %1</source>
         <translation>客户端 %1</translation>
     </message>
@@ -25812,6 +25721,38 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Events</source>
         <translation>事件</translation>
+    </message>
+    <message>
+        <source>%1 was already held at %2.</source>
+        <translation>%1 在 %2 已被持有。</translation>
+    </message>
+    <message>
+        <source>%1 was acquired at %2.</source>
+        <translation>%1 于 %2 被获取。</translation>
+    </message>
+    <message>
+        <source>%1 was released at %2.</source>
+        <translation>%1 于 %2 被释放。</translation>
+    </message>
+    <message>
+        <source>%1 expired at %2.</source>
+        <translation>%1 于 %2 过期。</translation>
+    </message>
+    <message>
+        <source>%1 changed at %2: %3.</source>
+        <translation>%1 于 %2 发生变化：%3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln holds.</source>
+        <translation>
+            <numerusform>历史中有 %Ln 次持有。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln holds expired.</source>
+        <translation>
+            <numerusform>%Ln 次持有已过期。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -28664,18 +28605,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>运行在以下故障结束之前就已结束：%1。在此之前没有出现违规。请延长运行时间以测试恢复过程。</translation>
     </message>
     <message>
-        <source>The work is printed after the release</source>
-        <translation>工作在释放之后才输出</translation>
-    </message>
-    <message>
-        <source>The lock may not cover the work, because the program releases it before that line.</source>
-        <translation>程序在输出该行之前就释放了锁，因此锁可能没有覆盖这项工作。</translation>
-    </message>
-    <message>
-        <source>Wait for the work before the release, or match a line that is printed during the hold.</source>
-        <translation>请等工作完成后再释放，或匹配持有期间输出的一行。</translation>
-    </message>
-    <message>
         <source>The lock has no TTL, and no run was seen to take it over from a live holder.</source>
         <translation>该锁没有 TTL，也未发现任何运行从存活的持有者手中接管它。</translation>
     </message>
@@ -28764,10 +28693,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>有一条命令未将 %1 声明为它的键，却修改了这把锁，因此实验室无法测试该命令。请通过 KEYS 把锁传给每个脚本。</translation>
     </message>
     <message>
-        <source>The program sends it only after an error, when another run may hold %1.</source>
-        <translation>程序只在出错后发送该命令，而此时 %1 可能由另一次运行持有。</translation>
-    </message>
-    <message>
         <source>A refusal does not stop the program</source>
         <translation>被拒绝后程序没有停止</translation>
     </message>
@@ -28790,10 +28715,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holders can share a token</source>
         <translation>多个持有者可能使用同一个令牌</translation>
-    </message>
-    <message>
-        <source>Two runs wrote the same token, because only a time tells holders apart.</source>
-        <translation>两次运行写入了相同的令牌，因为持有者之间只靠时间区分。</translation>
     </message>
     <message>
         <source>Any run can change the key</source>
@@ -28854,6 +28775,26 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>If &quot;%1&quot; shows the work, pass it to %2.</source>
         <translation>如果“%1”表示工作已完成，请将它传给 %2。</translation>
+    </message>
+    <message>
+        <source>The work is printed outside the hold</source>
+        <translation>工作在持有期间之外输出</translation>
+    </message>
+    <message>
+        <source>The lock may not cover the work, because the program acquires it after that line, or releases it before that line.</source>
+        <translation>程序在输出该行之后才获取锁，或在输出该行之前就释放了锁，因此锁可能没有覆盖这项工作。</translation>
+    </message>
+    <message>
+        <source>Do all of the work during the hold, or match a line that is printed only during the hold.</source>
+        <translation>请在持有期间完成全部工作，或匹配只在持有期间输出的一行。</translation>
+    </message>
+    <message>
+        <source>The program sends it only after an error or in another rare case, when another run may hold %1.</source>
+        <translation>程序只在出错后或其他少见情况下发送该命令，而此时 %1 可能由另一次运行持有。</translation>
+    </message>
+    <message>
+        <source>Only a time tells holders apart, so two runs can write the same token.</source>
+        <translation>持有者之间只靠时间区分，因此两次运行可能写入相同的令牌。</translation>
     </message>
 </context>
 <context>
@@ -29517,26 +29458,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>文件为空</translation>
     </message>
     <message>
-        <source>a string must end on the line where it begins</source>
-        <translation>字符串不能跨行</translation>
-    </message>
-    <message>
-        <source>JSON does not allow comments</source>
-        <translation>JSON 中不能有注释</translation>
-    </message>
-    <message>
-        <source>there is an extra comma</source>
-        <translation>有多余的逗号</translation>
-    </message>
-    <message>
-        <source>remove the backtick (`), which may have been copied from a chat or web page</source>
-        <translation>请删除反引号（`），它可能是从聊天或网页中复制来的</translation>
-    </message>
-    <message>
-        <source>strings must be enclosed in straight double quotes</source>
-        <translation>字符串必须用英文直双引号括起</translation>
-    </message>
-    <message>
         <source>the path is a folder</source>
         <translation>该路径是文件夹</translation>
     </message>
@@ -29882,8 +29803,84 @@ To declare what is normal for some keys, add lines like these to
         <translation>更早的条目：%1。</translation>
     </message>
     <message>
-        <source>%1 expired, and was acquired again within %2.</source>
-        <translation>%1 已过期，并在 %2内被再次获取。</translation>
+        <source>%1 expired instead of being released, and was acquired again within %2.</source>
+        <translation>%1 未被释放而是过期了，并在 %2内被再次获取。</translation>
+    </message>
+    <message>
+        <source>%1 force-released %2.</source>
+        <translation>%1 强制释放了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to force-release %2 (%3).</source>
+        <translation>%1 尝试强制释放 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 acquired %2.</source>
+        <translation>%1 获取了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to acquire %2 (%3).</source>
+        <translation>%1 尝试获取 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 released %2.</source>
+        <translation>%1 释放了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to release %2 (%3).</source>
+        <translation>%1 尝试释放 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 extended %2.</source>
+        <translation>%1 延长了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to extend %2 (%3).</source>
+        <translation>%1 尝试延长 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 restored %2.</source>
+        <translation>%1 恢复了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to restore %2 (%3).</source>
+        <translation>%1 尝试恢复 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 shortened the TTL of %2.</source>
+        <translation>%1 缩短了 %2 的 TTL。</translation>
+    </message>
+    <message>
+        <source>%1 tried to shorten the TTL of %2 (%3).</source>
+        <translation>%1 尝试缩短 %2 的 TTL（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 added a TTL to %2.</source>
+        <translation>%1 为 %2 添加了 TTL。</translation>
+    </message>
+    <message>
+        <source>%1 tried to add a TTL to %2 (%3).</source>
+        <translation>%1 尝试为 %2 添加 TTL（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <translation>%1 接管了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to take over %2 (%3).</source>
+        <translation>%1 尝试接管 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>Waits</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>此前</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
     </message>
 </context>
 <context>
@@ -30798,6 +30795,26 @@ To declare what is normal for some keys, add lines like these to
         <source>Other findings</source>
         <translation>其他发现</translation>
     </message>
+    <message>
+        <source>The capture ends with an error message, so MONITOR stopped early.</source>
+        <translation>捕获内容以错误消息结尾，因此 MONITOR 已提前停止。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running before you force-release the lock, because the holder may renew the lock infrequently.</source>
+        <translation>强制释放该锁之前，请检查持有者是否仍在运行，因为持有者的续期间隔可能较长。</translation>
+    </message>
+    <message>
+        <source>No action is needed if the other clients are standby processes, or may skip their work.</source>
+        <translation>如果其他客户端是备用进程，或者可以跳过其工作，则无需处理。</translation>
+    </message>
+    <message>
+        <source>You hold %1, and other clients have tried to acquire it.</source>
+        <translation>您持有 %1，其他客户端曾尝试获取它。</translation>
+    </message>
+    <message>
+        <source>Release the lock when the other clients may continue.</source>
+        <translation>当其他客户端可以继续时，请释放该锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -31645,6 +31662,21 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Continue although the hol&amp;der may have begun another job</source>
         <translation>即使持有者可能已开始另一项任务也继续(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Zip</name>
+    <message>
+        <source>the ZIP archive is damaged or encrypted (%1)</source>
+        <translation>ZIP 压缩包已损坏或已加密（%1）</translation>
+    </message>
+    <message>
+        <source>the file in the ZIP archive is larger than %1 KiB</source>
+        <translation>ZIP 压缩包中的文件大于 %1 KiB</translation>
+    </message>
+    <message>
+        <source>the ZIP archive contains no %1 file</source>
+        <translation>ZIP 压缩包中没有 %1 文件</translation>
     </message>
 </context>
 </TS>

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void everyFileIsThere();
     void nothingNeedsTheCheckout();
     void noLibraryComesFromTheCheckout();
+    void noLibraryComesFromTheCompiler();
     void thePackagesAgreeWithTheBuild();
     void programsAreFoundUnderAnyFolder_data();
     void programsAreFoundUnderAnyFolder();
@@ -121,6 +122,25 @@ void InstallTest::noLibraryComesFromTheCheckout()
     QCOMPARE(loaded.filter(lockscope::sourceDir("/")), QStringList());
 }
 
+/// The libstdc++ of Debian is older than the compiler's.
+void InstallTest::noLibraryComesFromTheCompiler()
+{
+#if !defined(Q_OS_LINUX) || defined(Q_CC_CLANG) || defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+    QSKIP("only GCC on Linux links the runtime statically, and not with sanitizers");
+#endif
+    if (QFileInfo::exists(installed("lib/lockscope/bin")))
+        QSKIP("a conda installation carries its runtime");
+    SKIP_WITHOUT(QStringLiteral("readelf"));
+    QStringList arguments { QStringLiteral("--dynamic"), installed("bin/lockscope-cli") };
+#ifdef LOCKSCOPE_HAS_GUI
+    arguments << installed("bin/lockscope");
+#endif
+    const Ended listed = run(QStandardPaths::findExecutable(QStringLiteral("readelf")), arguments);
+    QVERIFY2(listed.status == 0 && listed.output.contains(u"libQt6Core"), qPrintable(listed.output));
+    static const QRegularExpression runtime(QStringLiteral(R"(libstdc\+\+|libgcc_s|\(RPATH\)|\(RUNPATH\))"));
+    QCOMPARE(listed.output.split(u'\n').filter(runtime), QStringList());
+}
+
 void InstallTest::everyFileIsThere_data()
 {
     QTest::addColumn<QString>("path");
@@ -132,6 +152,7 @@ void InstallTest::everyFileIsThere_data()
     row("share/fish/vendor_completions.d/lockscope-cli.fish");
     row("share/lockscope/prometheus-rules.yml");
     row("share/lockscope/grafana-dashboard.json");
+    row("share/lockscope/output.schema.json");
     row("lib/systemd/system/lockscope-record@.service");
     row("lib/systemd/user/lockscope-record.service");
     row("lib/sysusers.d/lockscope.conf");
@@ -247,10 +268,10 @@ void InstallTest::thePackagesAgreeWithTheBuild()
     static const QRegularExpression remark(QStringLiteral("#[^\n]*"));
     const QString needed = list.match(textOf("scripts/packages.sh")).captured(1).remove(remark);
     const QString control = textOf("debian/control");
-    QVERIFY(needed.contains(QStringLiteral("cmake")));
+    QVERIFY(needed.contains(QStringLiteral("ninja-build")));
     for (const QString& package : needed.simplified().split(QLatin1Char(' '))) {
-        // The compiler is there wherever packages are built.
-        QVERIFY2(package == QStringLiteral("g++") || control.contains(package), qPrintable(package));
+        const bool isBuildEssential = package == u"binutils" || package == u"libc6-dev";
+        QVERIFY2(isBuildEssential || control.contains(package), qPrintable(package));
     }
 }
 

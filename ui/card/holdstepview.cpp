@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "card/holdstepview.h"
 
-#include "base/errortext.h"
 #include "card/factrows.h"
 #include "common/livetext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "errors/errortext.h"
 
 #include <QGridLayout>
 #include <utility>
@@ -78,6 +78,8 @@ void HoldStepView::showSteps(const HoldStepTable& table)
     QList<HoldStepRow> rows = table.rows;
     const QString before = rows.value(0).isBeforeTrace ? rows.takeFirst().outcome : QString();
     QStringList notes = table.notes;
+    if (table.hasTokenLetters)
+        notes.prepend(tr("Letters such as A stand for tokens."));
     if (!table.usual.isEmpty())
         notes += tr("Usual: %1").arg(table.usual);
     showStepCell(m_title, table.title, CardTone::Muted);

@@ -2,12 +2,12 @@
 #include "operations/ownlockbox.h"
 
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
+#include "errors/errortext.h"
 #include "operations/durationedit.h"
 
 #include <QCheckBox>
@@ -111,6 +111,8 @@ void OwnLockBox::wire()
 }
 
 void OwnLockBox::extend() { m_locks.extend(m_id, m_ttl->duration()); }
+
+void OwnLockBox::focusTtl() { m_ttl->setFocus(Qt::ShortcutFocusReason); }
 
 void OwnLockBox::setLock(quint64 id)
 {

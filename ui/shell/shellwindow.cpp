@@ -74,7 +74,7 @@ ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     , m_book(m_services.book)
     , m_registry(new ActionRegistry(this))
     , m_connectionDialogs(new ConnectionDialogs(
-          m_services, [this] { return openTab(); }, this))
+          m_services, m_tabs, [this] { return openTab(); }, this))
     , m_bar(new DeploymentTabBar(this))
     , m_stack(new QStackedWidget(this))
     , m_overview(new OverviewPage(*m_registry, m_settings, m_book, m_stack))
@@ -438,7 +438,7 @@ void ShellWindow::showManual()
     m_manual->raise();
     m_manual->activateWindow();
     const DeploymentTab* tab = currentTab();
-    m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("reference/window.md#overview"));
+    m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("reference/window.md"));
 }
 
 JumpScope ShellWindow::jumpScope()

@@ -13,6 +13,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
+#include "locks/ownholds.h"
 #include "locks/renewedtoken.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
@@ -109,7 +110,8 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     });
     connect(m_card, &CardView::cardShown, this, [this] {
         const bool isHeld = !m_card->card().fact(CardFact::Holder).text.isEmpty();
-        m_actions->setOffersRelease(isHeld || m_card->card().releaseCount > 0);
+        const LockRecord* row = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
+        m_actions->setOffersRelease((isHeld || m_card->card().releaseCount > 0) && !(row && isOwnHold(*row)));
     });
     m_tick.start(currentHoldTick);
     hide();
@@ -259,7 +261,7 @@ void CurrentHold::refresh()
     }
     if (showsPeriod) {
         m_live->follow({});
-        m_actions->setOffersRelease(true);
+        m_actions->setOffersRelease(!(row && isOwnHold(*row)));
         return;
     }
 
@@ -267,10 +269,13 @@ void CurrentHold::refresh()
     const SharedLock shown = row ? SharedLock(*row) : isUnlisted ? m_target->hold : SharedLock();
 
     const FactSubject key { m_target->database, m_target->key, shown, true };
-    const auto make = [key, warning = warningText(shown)](const CardContext& context) {
+    const auto make = [key, warning = warningText(shown)](CardContext context) {
+        context.isOwn = key.lock && isOwnHold(*key.lock);
         LockCard card = key.lock ? lockCard(key.lock, context) : keyCard(key.database, key.key, context);
         if (!warning.isEmpty())
             card.warnings.prepend(warning);
+        if (context.isOwn && card.next.text.isEmpty())
+            card.next.text = tr("To release your hold, select it in the list and click Release.");
         return card;
     };
     m_live->follow({ make, m_actions->subject(), key });

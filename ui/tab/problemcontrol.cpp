@@ -2,7 +2,6 @@
 #include "tab/problemcontrol.h"
 
 #include "base/async/workerpool.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "common/keyfacts.h"
 #include "common/session.h"
@@ -12,6 +11,7 @@
 #include "common/widgets/savedialog.h"
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
+#include "errors/errortext.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"
@@ -63,6 +63,7 @@ IncidentExport exportOfPresent(const WindowContext& context, const ConnectionCho
     const Deployment* deployment = context.session.deployment();
     Incident incident { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
         adviceTarget(context.session.trace(), commandTarget(choice)), SafetySettings::read().maximumLocksPerAct };
+    incident.diagnosis.youngWithoutTtl.clear(); // the file would count them, but a watch has only a sample
     incident.evictions = context.session.trace().problems().evictions();
     addOmissions(incident, context.session.status());
     const FactSources sources = presentFactSources(context.session.trace());

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracepanel.h"
 
-#include "assessment/endedfinding.h"
 #include "assessment/traceproblems.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "card/factrows.h"
@@ -23,6 +21,7 @@
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/evidencekeeper.h"
+#include "errors/errortext.h"
 #include "locks/lockrecord.h"
 #include "problemlines/overruledfinding.h"
 #include "reports/diagnosis/pagereport.h"
@@ -97,6 +96,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
     connect(&flow, &TraceFlow::reportChanged, this, &TracePanel::refreshReport);
     connect(&m_trace, &SessionTrace::tallyChanged, this, &TracePanel::refreshReport);
+    connect(&m_trace.problems(), &ProblemWatch::changed, this, &TracePanel::followEndings);
     connect(&m_trace, &SessionTrace::causeChanged, this, &TracePanel::showClients);
     connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePanel::refreshReport);
     connect(&Presentation::instance(), &Presentation::changed, this, &TracePanel::refreshReport);
@@ -246,7 +246,9 @@ QString TracePanel::ageNote() const
     if (!report || !report->isFinal || m_clients.lists.isEmpty())
         return {};
     const qint64 untilMs = m_trace.flow().reportStart().toMSecsSinceEpoch() + report->durationMs;
-    return oldClientsNote(untilMs, m_session.clock().wallNow().toMSecsSinceEpoch());
+    const QByteArray tracedKey = m_trace.flow().reportKey().value_or(QByteArray());
+    return oldClientsNote(
+        untilMs, m_session.clock().wallNow().toMSecsSinceEpoch(), adviceTarget(m_trace).hasJustDiagnosed(tracedKey));
 }
 
 QString TracePanel::originText() const
@@ -316,6 +318,22 @@ void TracePanel::refreshReport()
     Q_EMIT findingsShown();
 }
 
+/// The tally need not change when the last problem of a finding's holds ends, because it omits notes.
+void TracePanel::followEndings()
+{
+    const TraceReport* report = shownReport();
+    if (!report || !report->isFinal)
+        return;
+
+    QList<qint64> endings;
+    for (const TraceFinding& finding : report->findings) {
+        const std::optional<Problem> ended = m_trace.problems().endOf(finding);
+        endings += ended ? ended->endedAtMs : 0;
+    }
+    if (std::exchange(m_endings, endings) != endings)
+        refreshReport();
+}
+
 void TracePanel::showSummary(const TraceReport& report)
 {
     QStringList details = report.notes;
@@ -346,7 +364,7 @@ void TracePanel::showSummary(const TraceReport& report)
     if (isDetail && !m_summaryFold->isChecked())
         return m_summary->clear();
 
-    const QString tally = tallySentence(m_trace.tally());
+    const QString tally = tallySentence(m_trace.tracedTally());
     const QString verdict = m_locks.isEverything() ? tally : tr("All locks: %1").arg(tally);
     m_summary->showMessage(
         isCutShort ? Tone::Warning : Tone::Neutral, verdict + u' ' + traceExtentText(report), details.join(u'\n'));
@@ -428,8 +446,8 @@ void TracePanel::showCards(const QList<Card>& findings, const TraceReport& repor
         }
 
         if (const TraceFinding* finding = findings.at(i).finding) {
-            const Problem* ended = endedProblemOf(*finding, diagnosis);
-            m_cards.at(i)->showFinding(*finding, report, ended, report.isFinal ? untilMs : 0);
+            const std::optional<Problem> ended = m_trace.problems().endOf(*finding);
+            m_cards.at(i)->showFinding(*finding, report, ended ? &*ended : nullptr, report.isFinal ? untilMs : 0);
             if (!ended)
                 m_fixes << finding->fix << traceKindFix(finding->kind);
         } else {

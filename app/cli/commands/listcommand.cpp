@@ -2,7 +2,6 @@
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
 #include "base/durationtext.h"
-#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
@@ -16,6 +15,7 @@
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/waitercounts.h"
+#include "errors/errortext.h"
 #include "families/familyregistry.h"
 #include "locks/status/omissiontext.h"
 #include "recording/recordedcoverage.h"
@@ -201,9 +201,9 @@ void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) con
         style.width = 0;
     const LockListing listing(snapshot, style, [&session](const QByteArray& piece) { session.write(piece); });
     if (!m_choice.columns.empty() && !isOnTerminal)
-        listing.writeTabbed(m_choice.columns, !invocation().quiet);
+        listing.writeTabbed(m_choice.columns, session.showsTableHeader());
     else if (m_stuck && m_choice.columns.empty())
-        listing.writeSuspects(isOnTerminal);
+        listing.writeSuspects(session.showsTableHeader());
     else
         listing.writeTable(m_choice.columns);
 }
@@ -338,7 +338,8 @@ Result<int> ListCommand::run(Session& session)
     const auto hasLongKey = [&snapshot](const LockRecord& lock) {
         return columnText(lock, LockColumn::Key, snapshot->status, snapshot->takenAt).contains(u'\u2026');
     };
-    if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
+    const bool areKeysWhole = m_stuck && (invocation().isWide || !session.streams().outIsTerminal);
+    if (m_choice.columns.empty() && !areKeysWhole && std::ranges::any_of(snapshot->locks, hasLongKey))
         session.note(
             Cli::tr("keys that contain '…' are truncated. To see a full key, run 'show KEY' with the truncated name"));
     tell(session, *snapshot, locks);

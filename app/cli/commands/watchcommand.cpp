@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/callat.h"
-#include "base/diagnosis.h"
-#include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/jsonwriter.h"
 #include "base/text/plural.h"
@@ -14,6 +12,8 @@
 #include "cli/session/sharedoptions.h"
 #include "cli/tui/lockboard.h"
 #include "cli/tui/pastplayer.h"
+#include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "locks/changes/lockmirror.h"
 #include "locks/status/coverage.h"
 #include "locks/status/omissiontext.h"
@@ -288,7 +288,10 @@ void Watch::look(const WatchStatus& status)
     // Until a pass begins, and after a lost connection until the gap is closed, another way may still be tried.
     const bool isSettled = status.completeness.pass > 0 && status.link == LinkState::Ready && !status.gapOpen
         && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling);
-    if (!isSettled || status.unsafeBufferBytes || m_saidListening == status.listening)
+    const bool wantsEvents = status.listenChoice != ListenChoice::Tracking && status.listenChoice != ListenChoice::Poll;
+    const bool isSubscribing
+        = wantsEvents && status.notifications == NotificationSetting::Sufficient && !status.notificationsRefusal;
+    if (!isSettled || isSubscribing || status.unsafeBufferBytes || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;
     if (!m_onScreen)
@@ -430,6 +433,7 @@ Status Watch::writeSnapshot()
     LockSnapshot snapshot = whole ? *whole : m_mirror.snapshot();
     std::erase_if(
         snapshot.locks, [&](const LockRecord& lock) { return !m_wishes.choice.accepts(lock, snapshot.takenAt); });
+    hidePossibleSecrets(snapshot.locks);
     SaveFile file(m_wishes.snapshotFile);
     const auto write = [&file](const QByteArray& piece) { file.write(piece); };
     writeSnapshotJson(snapshot, write);

@@ -95,6 +95,8 @@ public:
     [[nodiscard]] bool outputClosed() const { return m_outputClosed; }
     /// What is wrong, on standard error, and goes on.
     void complain(const QString& text);
+    /// False for --quiet in a pipe.
+    [[nodiscard]] bool showsTableHeader() const { return m_streams.outIsTerminal || !m_invocation.quiet; }
     /// A remark on standard error, unless --quiet.
     void note(const QString& text);
     /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides
@@ -103,7 +105,7 @@ public:
     /// Replaces the status lines on standard error, if that is a terminal and --quiet is not given; see statusarea.h.
     /// Empty text erases the lines, and so does any other output.
     void showStatus(const QString& text);
-    /// The error in the contract's form; answers its exit status. An interruption is said by its status alone.
+    /// Prints the error, as text or JSON, and returns its exit status. An interruption has only a status.
     [[nodiscard]] int report(const Error& error);
     /// Why standard output could not be written, if that is an error.
     [[nodiscard]] const std::optional<Error>& outputError() const { return m_outputError; }

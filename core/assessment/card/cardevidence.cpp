@@ -7,6 +7,7 @@
 #include "assessment/holdage.h"
 #include "assessment/rules/rules.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
@@ -52,6 +53,14 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
     return lines;
 }
 
+QString storedDeadlineText(const LockRecord& lock)
+{
+    const std::optional<qint64> deadlineMs = storedDeadlineMs(lock);
+    return deadlineMs ? CardWords::tr("%1, stored in the value")
+                            .arg(QDateTime::fromMSecsSinceEpoch(*deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss"))
+                      : QString();
+}
+
 } // namespace
 
 CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
@@ -59,14 +68,6 @@ CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
     return {
         .label = CardWords::tr("Evidence"), .text = text, .isDecisive = isDecisive, .topic = EvidenceTopic::Sentence
     };
-}
-
-QString storedDeadlineText(const LockRecord& lock)
-{
-    const std::optional<qint64> deadlineMs = storedDeadlineMs(lock);
-    return deadlineMs ? CardWords::tr("%1, stored in the value")
-                            .arg(QDateTime::fromMSecsSinceEpoch(*deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss"))
-                      : QString();
 }
 
 QStringList holdWarnings(const JudgedHold& hold, const CardContext& context)
@@ -113,7 +114,10 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
     if (verdict.renewalInterval.count() > 0) {
         const bool areMissing = verdict.haveRenewalsStopped || verdict.haveRenewalsPaused;
         const QString every = areMissing ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");
-        lines += { CardWords::tr("Renewals"), every.arg(durationText(verdict.renewalInterval)), areMissing };
+        const Milliseconds interval = verdict.renewalInterval;
+        const QString length
+            = interval < Milliseconds(100) ? measuredLengthText(interval.count()) : durationText(interval);
+        lines += { CardWords::tr("Renewals"), every.arg(length), areMissing };
     }
     if (lock.family != FamilyId::None)
         lines += { CardWords::tr("Library"), FamilyRegistry::instance().name(lock.family) };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/passrunner.h"
 
-#include "base/errortext.h"
 #include "base/text/globpattern.h"
+#include "errors/errortext.h"
 #include "redis/serverfacts.h"
 #include "watch/state/storewalk.h"
 
@@ -89,6 +89,7 @@ PassRunner::~PassRunner() { m_queue.setScreen(nullptr); }
 void PassRunner::setReadEffect(ReadEffect effect, bool countsReads)
 {
     m_selector.setReadEffect(effect, countsReads);
+    m_tracker.setReadsScreened(effect != ReadEffect::None);
     if (effect != ReadEffect::None)
         m_backfill.stop();
 }

@@ -18,7 +18,7 @@ struct LockLook;
 /// its likeliest keys, so that it displaces no other key. No I/O; one thread.
 class PossibleSample {
 public:
-    static constexpr qsizetype mostLoneKeys = 4096;
+    static constexpr qsizetype mostLoneKeys = 10'000;
     static constexpr qsizetype mostCrowdedKeys = 10'000; ///< of all crowds together
     /// Enough to tell a group of a few keys from a large one.
     static constexpr qsizetype mostKeysOfCrowd = 4;
@@ -27,6 +27,8 @@ public:
 
     /// Whether to keep all keys of a crowd, up to `mostCrowdedKeys`. Returns true if some may be missing now.
     bool keepCrowds(bool keeps);
+    /// As in KeyCrowds.
+    void setReadsScreened(bool areScreened) { m_crowds.setReadsScreened(areScreened); }
 
     /// Call for each reading of a possible lock.
     void note(qint32 database, const LockLook& look, const EarlierHolds& earlier);

@@ -263,6 +263,7 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     }
     fixture.settings.setValue(Setting::Panels, QByteArray());
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
+    fixture.start();
     fixture.openFake(QStringLiteral("orders"));
     QVERIFY(!fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
     fixture.action(ActionId::ShowMonitor)->trigger();
@@ -389,10 +390,11 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
     fixture.action(ActionId::Manual)->trigger();
     const auto* manual = fixture.visible<ManualWindow>("manualWindow");
     QVERIFY(manual);
-    QCOMPARE(manual->topic(), QStringLiteral("reference/window.md#overview"));
+    QCOMPARE(manual->topic(), QStringLiteral("reference/window.md"));
     DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     auto* text = manual->findChild<QTextBrowser*>();
     QCOMPARE(fixture.action(ActionId::Manual)->shortcut(), QKeySequence(Qt::Key_F1));
+    QCOMPARE(manualTopicOf(ActionId::FocusTable), QStringLiteral("reference/window.md#locks"));
     for (const ActionId page : shellPages) {
         tab->pages().open(page);
         fixture.action(ActionId::Manual)->trigger();
@@ -400,8 +402,8 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
         QVERIFY(text->viewport()->rect().contains(text->cursorRect().center()));
     }
     keepPicture(*text->window(), QStringLiteral("shell-manual"));
-    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("reference/audit-log.md#audit-log")));
-    QCOMPARE(manual->topic(), QStringLiteral("reference/audit-log.md#audit-log"));
+    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("force-release.md#audit-log")));
+    QCOMPARE(manual->topic(), QStringLiteral("reference/force-release.md#audit-log"));
     QVERIFY(text->verticalScrollBar()->value() > 0);
 }
 

@@ -16,7 +16,7 @@ class CliListTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
-    void jsonIsWhatTheContractSays();
+    void jsonIsWhatTheManualSays();
     void jsonTellsKeysThatAreNoText();
     void matchNarrowsTheList();
     void theTableIsAlignedAndEscaped();
@@ -54,7 +54,7 @@ void CliListTest::init()
     m_cli->ask({ "HSET", "lock:hash", "f", "v" });
 }
 
-void CliListTest::jsonIsWhatTheContractSays()
+void CliListTest::jsonIsWhatTheManualSays()
 {
     const CliResult result = run(QStringLiteral("list --json --match lock:*"));
     QCOMPARE(result.status, 0);
@@ -163,6 +163,8 @@ void CliListTest::columnsAndTheirOrderAreChosen()
         QByteArray("KEY\tDB\nlock:a\t0\nlock:forever\t0\n" + longKey + "\t0\n"));
     QCOMPARE(run(QStringLiteral("list --columns key --sort -ttl --quiet")).out,
         QByteArray("lock:forever\nlock:a\n" + longKey + '\n'));
+    const CliResult byWindowName = run(QStringLiteral("list --columns key,library --sort key"));
+    QVERIFY2(byWindowName.out.startsWith("KEY\tFAMILY\nlock:a\tplain\n"), byWindowName.err.constData());
     const CliResult json = run(QStringLiteral("list --json --sort -key"));
     QCOMPARE(json.json().value(QLatin1StringView("locks")).toArray().first().toObject().value(QLatin1StringView("key")),
         QJsonValue(QString::fromLatin1(longKey)));
@@ -228,7 +230,7 @@ void CliListTest::suspectsComeRankedWithEvidence()
     QVERIFY(lock.value(QLatin1StringView("renewal_period_ms")).isNull());
     const CliResult text = run(QStringLiteral("list --stuck"));
     QCOMPARE(text.status, 0);
-    QVERIFY2(text.out.contains("lock:forever") && text.out.contains("no_ttl: "), text.out.constData());
+    QVERIFY2(text.out.contains("lock:forever") && text.out.contains("TTL: none"), text.out.constData());
     QVERIFY(!text.out.contains("lock:a"));
     QVERIFY2(text.err.contains("--duration"), text.err.constData());
     QCOMPARE(run(QStringLiteral("watch --stuck")).status, 2);
@@ -262,7 +264,7 @@ void CliListTest::showTellsOneLock()
     QVERIFY(json.json().value(QLatin1StringView("ttl_ms")).toInt() > 30000);
     const CliResult text = run(QStringLiteral("show lock:forever"));
     QVERIFY2(text.out.contains("worker-7:2231:1763841600123"), text.out.constData());
-    QVERIFY2(statesFacts(text.out, { "remaining", "no TTL", "never" }), text.out.constData());
+    QVERIFY2(statesFacts(text.out, { "TTL", "none", "never expires" }), text.out.constData());
     QCOMPARE(run(QStringLiteral("show lock:hash --json")).json().value(QLatin1StringView("type")).toString(),
         QStringLiteral("hash"));
 }

@@ -66,6 +66,7 @@ private Q_SLOTS:
     void aCrowdIsData();
     void aCrowdDisplacesNoLoneKey();
     void aSharedPrefixMakesNoCrowd();
+    void aFullSampleAdmitsAKeyWithoutKin();
     void keysThatHaveGoneMakeNoCrowd();
     void possibleLocksAreRanked();
     void aLockWithoutItsTtlIsCountedAndCanBeShown();
@@ -94,7 +95,10 @@ void KeyClassifierTest::aLoneTokenIsPossibleUnderAnyName()
     QVERIFY(!keys.read("heartbeat:mailer", -1, "web-3:4242"));
     QVERIFY(!keys.read("greeting:home", -1, "some words here"));
     QVERIFY(!keys.read("compute_online_users", -1, "web-3:8412"));
-    QCOMPARE(keys.classifier.possibleCount(), quint64(5));
+    QVERIFY(!keys.read("access:rebuild", -1, "host=web-3 pid=4242"));
+    QVERIFY(!keys.read("cache:warm", -1, "web-3 (pid 4242)"));
+    QVERIFY(!keys.read("config:banner", -1, "https://shop.example/item?pid=4242"));
+    QCOMPARE(keys.classifier.possibleCount(), quint64(7));
 
     // Only its name selects such a key for a release.
     ScannedKeys listed({ .possible = true });
@@ -118,12 +122,16 @@ void KeyClassifierTest::aCrowdIsData_data()
 void KeyClassifierTest::aCrowdIsData()
 {
     QFETCH(const QByteArray, form);
-    ScannedKeys keys;
-    for (int i = 0; i < 40; ++i) {
-        keys.read(QByteArray(form).replace("%", wordNumber(i)));
-        QCOMPARE(keys.classifier.possibleCount(), quint64(i < 15 ? i + 1 : 0));
+    for (const bool areReadsScreened : { false, true }) {
+        ScannedKeys keys;
+        keys.classifier.setReadsScreened(areReadsScreened);
+        const int most = areReadsScreened ? 15 : 16;
+        for (int i = 0; i < 40; ++i) {
+            keys.read(QByteArray(form).replace("%", wordNumber(i)));
+            QCOMPARE(keys.classifier.possibleCount(), quint64(i < most ? i + 1 : 0));
+        }
+        QVERIFY(keys.sample().isEmpty());
     }
-    QVERIFY(keys.sample().isEmpty());
 }
 
 void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
@@ -143,10 +151,30 @@ void KeyClassifierTest::aCrowdDisplacesNoLoneKey()
 void KeyClassifierTest::aSharedPrefixMakesNoCrowd()
 {
     ScannedKeys keys;
-    for (int i = 0; i < 300; ++i)
-        keys.read("myapp:" + wordNumber(i) + ':' + wordNumber(i + 1));
+    for (int i = 0; i < 3300; ++i)
+        keys.read("myapp:" + wordNumber(i / 11) + ':' + wordNumber(i / 11) + wordNumber(i % 11));
     keys.read("myapp:password:rotate");
+    keys.read("myapp:billing:close");
     QVERIFY(keys.sample().contains("myapp:password:rotate"));
+    QCOMPARE(keys.sample().constFirst(), "myapp:billing:close");
+
+    // Names that differ in two words are not similar, but a key without any kin is likelier.
+    ScannedKeys tenants;
+    for (int i = 0; i < 100; ++i)
+        tenants.read("tenant:" + wordNumber(i) + ':' + wordNumber(i + 1));
+    tenants.read("weekly-report");
+    QCOMPARE(tenants.sample().constFirst(), "weekly-report");
+}
+
+void KeyClassifierTest::aFullSampleAdmitsAKeyWithoutKin()
+{
+    ScannedKeys keys;
+    for (int i = 0; i < PossibleSample::mostLoneKeys + 100; ++i)
+        keys.read("myapp:" + wordNumber(i / 15) + ':' + wordNumber(i / 15) + wordNumber(i % 15));
+    QCOMPARE(keys.sample().size(), PossibleSample::mostLoneKeys);
+
+    keys.read("weekly-report");
+    QCOMPARE(keys.sample().constFirst(), "weekly-report");
 }
 
 void KeyClassifierTest::keysThatHaveGoneMakeNoCrowd()
