@@ -46,10 +46,13 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
 
     co_await m_daemonRun.observe();
     ScheduleVerdict(*this, m_exclusion).judgeFirstAttempt();
-    checkLease();
+    checkLease(longestRun(), false);
     if (m_hold.token().ttlMs < 0 && m_hold.getsTtl() && isWanted(ProgramCheck::InterruptedAcquire))
         co_await repeatMissedRuns(*this, ProgramCheck::InterruptedAcquire, [this] { return crashBeforeTtl(); });
     positions = co_await runSchedule(positions, !suspects.isEmpty());
+
+    if (suspects.isEmpty() && m_hold.hasExited && m_exclusion.refusal()->hasWaited && !m_exclusion.refusal()->harm)
+        co_await signalWaiter();
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         if (!co_await m_exclusion.isDecidedByPrivateServer()) {
@@ -79,6 +82,13 @@ Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions,
     const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
     positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes + schedule.lapses());
     noteUnseenWrites();
+    for (const QList<ProgramTrace> takeovers = schedule.takeovers(); const ProgramTrace& takeover : takeovers) {
+        checkLease(takeover, takeover.start == LockStart::Stale);
+        if (takeover.start == LockStart::Stale)
+            checkLease(longestRun(), true);
+    }
+    if (m_exclusion.stopsWork() && !m_context.otherServers.areSeen())
+        co_await schedule.failTakeovers();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
     if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))
@@ -112,6 +122,32 @@ void KeyExamination::noteUnseenWrites()
                            "releases it before that line."),
             StressText::tr(
                 "Do all of the work during the hold, or match a line that is printed only during the hold."));
+    else if (m_isOwn && writesBackAfterRelease())
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("A write follows the release"),
+            StressText::tr("The program reads a key during the hold, but writes that key only after the release."),
+            StressText::tr("If the lock protects that key, send the write before the release."));
+}
+
+bool KeyExamination::writesBackAfterRelease() const
+{
+    QSet<ProgramKey> read;
+    for (const ProgramStep& step : m_hold.steps) {
+        const ProgramKey key { step.database, step.keys.value(0) };
+        if (step.hasWritten())
+            read.remove(key);
+        else if (!step.keys.isEmpty() && !step.hasWriteCommand && !step.mayCompare && !step.names(m_key))
+            read.insert(key);
+    }
+
+    for (const ProgramSteps later = m_context.second.between(m_hold.releasedAt()).steps;
+         const ProgramStep& step : later) {
+        const auto isRead = [&](const QByteArray& name) { return read.contains(ProgramKey { step.database, name }); };
+        if (step.isConditional && step.hasWritten())
+            break; // it may take another lock
+        if (step.hasWritten() && std::ranges::any_of(step.keys, isRead) && !m_exclusion.rival().find(step.shape))
+            return true;
+    }
+    return false;
 }
 
 bool KeyExamination::showsProtectedWork() const
@@ -150,20 +186,27 @@ ProgramLock KeyExamination::lock() const
 }
 
 // What became of the lock between the commands on it, in every hold.
-void KeyExamination::checkLease()
+void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
 {
-    const ProgramTrace run = longestRun();
     const ProgramSteps steps = run.stepsOn(m_key);
     bool lacksTtl = !m_hold.getsTtl();
     bool hasExpired = false;
+    bool isOverdue = false;
+    bool isOwn = run.start == LockStart::Free;
+    std::optional<SteadyTime> deadline;
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        const SnapshotKey* const held = steps[i].stateAfter(m_key);
+        isOwn = isOwn || steps[i].storesValue(m_key);
+        const SnapshotKey* const held = isOwn ? steps[i].stateAfter(m_key) : nullptr;
         lacksTtl = lacksTtl || (held && held->ttlMs < 0 && m_hold.token().ttlMs >= 0);
         if (!held || held->ttlMs < 0)
             continue;
 
         const ProgramStep* const next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const SteadyTime until = next ? next->sentAt() : run.endedAt;
+        if (hasDeadline && steps[i].storesValue(m_key))
+            deadline = deadlineInValue(*held, steps[i].sentAt());
+        isOverdue = isOverdue || (deadline && m_work.appearsIn(run, std::max(*deadline, steps[i].sentAt()), until));
+
         const bool mayHaveExpired = until >= steps[i].after.requestedAt + Milliseconds(held->ttlMs - 1);
         const bool isUsedLater = next && !next->stateBefore(m_key) && next->shape != m_hold.attemptShape();
         const SteadyTime expiry = steps[i].after.receivedAt + Milliseconds(held->ttlMs);
@@ -179,6 +222,11 @@ void KeyExamination::checkLease()
         m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work takes longer than the TTL"),
             StressText::tr("The lock expired before the program released or renewed it."),
             StressText::tr("Raise the TTL, or renew the lock."));
+    else if (isOverdue)
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work outlasts the deadline in the lock"),
+            StressText::tr(
+                "The program works after the time in the value has passed, when another run may take the lock over."),
+            StressText::tr("Set a later deadline, or move it with each renewal."));
     else if (m_hold.token().ttlMs >= 0)
         m_checks.pass(ProgramCheck::Ttl);
 }
@@ -239,6 +287,27 @@ void KeyExamination::judgeCrash(const ProgramStep& acquisition, const ProgramTra
     m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
     m_checks.noteRefusal(programB, steps.first());
     m_checks.convict(check, Mistake::TtlSetSeparately);
+}
+
+// A handler of SIGTERM may release the lock although the run only waits for it.
+Task<> KeyExamination::signalWaiter()
+{
+    constexpr Milliseconds handlerTime { 2000 };
+    ProgramRun run(m_context, m_plan);
+    run.endWithSignal(handlerTime);
+    if (!co_await run.runUpTo([this](const ProgramStep& step) { return step.shape == m_hold.attemptShape(); }))
+        co_return;
+
+    co_await m_exclusion.otherHolder().place(OtherHolder::Meeting::Schedule, lastingLease);
+    co_await run.pass();
+    run.endBy(steadyNow());
+    const bool hasHarmed = co_await run.finish([this](const ProgramStep& step) { return step.harms(m_key); });
+    m_context.scheduledWrites[m_key].insert(run.trace().writesOn(m_key));
+    if (hasHarmed)
+        m_checks.block(ProgramCheck::RefusedAttempt,
+            StressText::tr("A run that got SIGTERM while it waited for %1 changed the holder's lock. In the signal "
+                           "handler, release the lock only if it has the run's token.")
+                .arg(m_checks.keyText()));
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one. Each later hold that

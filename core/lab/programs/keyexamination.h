@@ -36,11 +36,15 @@ private:
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
     void noteUnseenWrites();
-    void checkLease();
+    /// Whether holders write a key after the release that they have only read during the hold, unlike a refused run.
+    [[nodiscard]] bool writesBackAfterRelease() const;
+    /// With `hasDeadline`, a time in the value also ends the lease.
+    void checkLease(const ProgramTrace& run, bool hasDeadline);
 
     // The schedules return what repeatMissedRuns() expects.
     Task<QString> crashBeforeTtl();
     void judgeCrash(const ProgramStep& acquisition, const ProgramTrace& successor, bool isAged);
+    Task<> signalWaiter();
     Task<> checkOutages();
     /// `hasWorked` is set if the program worked without its lock.
     Task<QString> checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked);

@@ -53,7 +53,9 @@ private:
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     [[nodiscard]] bool mayIgnoreRefusal() const;
+    [[nodiscard]] bool resetsDataOfHolder() const;
     Task<> checkIgnoredRefusal();
+    Task<> checkWakeUp();
     void judgeExclusionByWrites();
 
     OtherHolder m_otherHolder;

@@ -59,7 +59,8 @@ Task<SchedulePositions> KeySchedule::findPositions()
     SchedulePositions positions;
     auto canPass = containsBy(m_models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
     const SchedulePositions all = schedulePositionsOf(m_models, m_key);
-    for (const SchedulePosition& position : all) {
+    for (SchedulePosition position : all) {
+        position.isGuard = m_guards.contains(position.step().sentAt());
         const SnapshotKey* const held = position.step().stateBefore(m_key);
         const bool isPermanent = position.role != CommandRole::Attempt && held && held->ttlMs < 0;
         const bool isFirstAttempt = position.model.start == LockStart::Free && position.earlierHolds == 0
@@ -77,7 +78,74 @@ Task<SchedulePositions> KeySchedule::findPositions()
             m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
-    co_return positions;
+    co_return positions + tokenReadsBefore(positions) + besideLongerLocks(positions);
+}
+
+// A command on two locks may check only the one that expires later.
+SchedulePositions KeySchedule::besideLongerLocks(SchedulePositions writes) const
+{
+    writes.removeIf([this](const SchedulePosition& write) {
+        const SnapshotKey* const held = write.step().stateBefore(m_key);
+        const auto outlives = [&](const SnapshotKey& other) {
+            return other.ttlMs > held->ttlMs * 3 / 2
+                && m_context.createdKeys.contains(ProgramKey { other.database, other.name });
+        };
+        return !write.isRequired || write.role == CommandRole::Attempt || !held || held->ttlMs < 0
+            || std::ranges::none_of(write.step().before.keys, outlives);
+    });
+    for (SchedulePosition& write : writes) {
+        write.keepsOtherKeys = true;
+        write.isRequired = false;
+    }
+    return writes;
+}
+
+// A run that fetches its token from a shared key gets the next holder's, if the lock has passed by then.
+SchedulePositions KeySchedule::tokenReadsBefore(const SchedulePositions& writes) const
+{
+    SchedulePositions reads;
+    QByteArray read;
+    for (const ProgramStep& step : m_hold.steps) {
+        const auto isStep = [&step](const SchedulePosition& write) { return write.step().sentAt() == step.sentAt(); };
+        if (m_hold.readsCopyOfToken(step, m_twin))
+            read = step.shape;
+        if (!step.names(m_key) || read.isEmpty())
+            continue;
+
+        if (const SchedulePosition* const write = findWhere(writes, isStep); write && write->isRequired) {
+            reads += *write;
+            reads.last().tokenRead = read;
+            reads.last().isRequired = false;
+        }
+        read.clear();
+    }
+    return reads;
+}
+
+QList<ProgramTrace> KeySchedule::takeovers() const
+{
+    return itemsWhere(m_models, [this](const ProgramTrace& model) {
+        return model.start != LockStart::Free && !model.decayedAt
+            && std::ranges::any_of(model.steps, [this](const ProgramStep& step) { return step.storesValue(m_key); });
+    });
+}
+
+Task<> KeySchedule::failTakeovers()
+{
+    for (const SchedulePositions all = schedulePositionsOf(takeovers(), m_key);
+         const SchedulePosition& position : all) {
+        if (position.earlierHolds > 0 || !position.step().storesValue(m_key) || !hasSpareRuns())
+            continue;
+        ProgramRun run(m_context, m_plan);
+        if (!co_await runUpTo(run, position))
+            continue;
+
+        run.fail(StepProxy::Failure::ErrorReply);
+        const SteadyTime failedAt = run.step().sentAt();
+        co_await run.finish([this](const ProgramStep& step) { return step.storesValue(m_key); });
+        if (const WorkSighting work = m_work.after(run.trace(), failedAt); work.lacksExcuse())
+            m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
+    }
 }
 
 void KeySchedule::addModel(const ProgramTrace& trace)
@@ -136,6 +204,11 @@ Task<> KeySchedule::offerDecays(SchedulePositions usual)
         const auto hasLock = [this](const ProgramStep& step) { return step.stateAfter(m_key) != nullptr; };
         if (outcome.metStep().readsValue() && std::ranges::none_of(outcome.trace.steps.mid(outcome.met), hasLock))
             m_lapses += outcome;
+
+        const SchedulePosition& position = outcome.position;
+        if (position.role == CommandRole::Read && position.decay == LockStart::Lost && outcome.trace.hasFinished()
+            && !m_work.appearsIn(outcome.trace, outcome.metStep().sentAt()))
+            m_guards += position.step().sentAt();
     }
 }
 
@@ -179,7 +252,7 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
         const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
-        const bool isAffordable = isEssential || m_context.runs < m_context.budget.runs / 2;
+        const bool isAffordable = isEssential || hasSpareRuns();
         if (position.isRequired && (isAffordable || !position.decay)) {
             co_await repeatMissedRuns(*this, position.check(), schedule);
             continue;
@@ -262,6 +335,10 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
             else
                 run.continueUntil(steadyNow() + timeToReach);
         }
+        if (!position.tokenRead.isEmpty())
+            return step.shape == position.tokenRead
+                && trace.stepsOn(m_key).size() + 1
+                == position.model.between(SteadyTime::min(), position.step().sentAt()).stepsOn(m_key).size();
         return !step.isQueued && isAlike(step) && repeats == position.repeats;
     };
     co_return co_await run.runUpTo(isDue);
@@ -272,7 +349,7 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     ProgramRun run(m_context, m_plan);
     if (!co_await runUpTo(run, position))
         co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
-    if (position.role != CommandRole::Attempt)
+    if (position.role != CommandRole::Attempt && !position.keepsOtherKeys)
         co_await decay(run, position.decay.value_or(LockStart::Lost));
 
     ScheduleOutcome outcome { .position = position, .met = run.trace().steps.size() };

@@ -23,11 +23,18 @@ public:
     Task<QList<ScheduleOutcome>> run(SchedulePositions positions);
     /// The runs of findPositions() that read their lock or its token after its expiry, and did not take it again.
     [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
+    /// The runs of findPositions() that found another holder's lock at first, and then took it.
+    [[nodiscard]] QList<ProgramTrace> takeovers() const;
+    /// Repeats each of them with an error reply to the command that took the lock.
+    Task<> failTakeovers();
 
 private:
     /// Returns what repeatMissedRuns() expects.
     Task<QString> offer(LockStart start);
     Task<> offerDecays(SchedulePositions usual);
+    [[nodiscard]] bool hasSpareRuns() const { return m_context.runs < m_context.budget.runs / 2; }
+    [[nodiscard]] SchedulePositions tokenReadsBefore(const SchedulePositions& writes) const;
+    [[nodiscard]] SchedulePositions besideLongerLocks(SchedulePositions writes) const;
     void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);
@@ -43,6 +50,7 @@ private:
     KeyExclusion& m_exclusion;
     QList<ProgramTrace> m_models;
     QList<ScheduleOutcome> m_lapses;
+    QList<SteadyTime> m_guards; ///< when the models sent the commands that are SchedulePosition::isGuard
 };
 
 } // namespace lockscope

@@ -109,9 +109,11 @@ bool OtherHolder::learnCompanions(const ProgramTrace& refused)
             = state.ttlMs >= 0 && key.name.contains(m_lock.parts.first()) && m_hold.token().dump != m_twin.token().dump;
         const bool isSignOfLife = (isHeartbeat || mayHoldTime(state)) && readsKeyOfHolder(refused, key);
         const auto namesBoth = [&](const ProgramStep& step) { return step.names(key) && step.names(m_hold.key); };
+        const auto readsToken
+            = [&](const ProgramStep& step) { return step.names(key) && m_hold.readsCopyOfToken(step, m_twin); };
         if (isSignOfLife)
             m_signsOfLife.append(key);
-        if (isSignOfLife || std::ranges::any_of(steps, namesBoth))
+        if (isSignOfLife || std::ranges::any_of(steps, namesBoth) || std::ranges::any_of(steps, readsToken))
             m_companions.append(state);
     }
     return !m_signsOfLife.isEmpty();
@@ -125,13 +127,18 @@ QList<LockStart> OtherHolder::startsFor(const ProgramTrace& refused) const
     const auto looksAgain = [this](const ProgramStep& step) {
         return step.stateBefore(m_key) && step.shape != m_hold.attemptShape() && !step.mayWrite(m_key);
     };
+    const ProgramStep* const first = refused.find(m_hold.attemptShape());
+    const auto retriesDifferently = [first](const ProgramStep& step) {
+        return first && step.sentAt() > first->sentAt() && step.isConditional && step.mayDelete.isEmpty()
+            && first->isConditional && step.words() != first->words();
+    };
 
     QList<LockStart> starts;
     if (!m_signsOfLife.isEmpty() || (showsAge && readsKeyOfHolder(refused, m_key)))
         starts += LockStart::Stale;
     if (m_lock.ttlMs >= 0 && std::ranges::any_of(steps, &ProgramStep::mayReadTtl))
         starts += LockStart::Expiring;
-    if (std::ranges::any_of(steps, looksAgain))
+    if (std::ranges::any_of(steps, looksAgain) || std::ranges::any_of(steps, retriesDifferently))
         starts += LockStart::Freed;
     return starts;
 }

@@ -431,6 +431,14 @@ bool ProgramHold::hasCheckedRelease() const
     return isReleased() && (steps.last().mayCompare || (previous && previous->isRead() && previous->names(key)));
 }
 
+bool ProgramHold::readsCopyOfToken(const ProgramStep& step, const ProgramHold& twin) const
+{
+    constexpr qsizetype shortestUniqueToken = 4;
+    const QByteArray value = token().parts.value(0);
+    return !step.names(key) && !step.keys.isEmpty() && !step.hasWritten() && value.size() >= shortestUniqueToken
+        && value != twin.token().parts.value(0) && step.reply().contains(value);
+}
+
 bool ProgramHold::isReadAsData() const
 {
     const auto reads = [this](const ProgramStep& step) { return step.name().contains("GET") && step.names(key); };
@@ -567,6 +575,20 @@ QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift)
             moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds + shift.count()));
     }
     return moved;
+}
+
+std::optional<SteadyTime> deadlineInValue(const SnapshotKey& key, SteadyTime writtenAt)
+{
+    constexpr double firstOfElevenDigits = 1e10;
+    double seconds = latestTimeInValue(key);
+    while (seconds >= firstOfElevenDigits)
+        seconds /= 10;
+
+    // A time in whole seconds may have been rounded up, and has passed only when the next second begins.
+    const Milliseconds time(qint64(seconds * 1000));
+    const SteadyTime deadline = steadyNow() + (time - Milliseconds(QDateTime::currentMSecsSinceEpoch()));
+    const Milliseconds rounding = time % 1s == 0ms ? 1000ms : 0ms;
+    return deadline > writtenAt + rounding + 100ms ? std::optional<SteadyTime>(deadline + rounding) : std::nullopt;
 }
 
 SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl)

@@ -120,6 +120,8 @@ struct ProgramHold {
     [[nodiscard]] bool overlaps(const ProgramHold& other) const;
     /// Whether the release can compare the token, or directly follows a read of it.
     [[nodiscard]] bool hasCheckedRelease() const;
+    /// Whether `step` reads the run's token back from another key. `twin` shows that the token is unique.
+    [[nodiscard]] bool readsCopyOfToken(const ProgramStep& step, const ProgramHold& twin) const;
     /// Whether the run reads or edits the value for another purpose than the release.
     [[nodiscard]] bool isReadAsData() const;
     /// Whether the value is a word such as "1" or "locked", a time or the key's own ID, which no cache would store.
@@ -151,6 +153,8 @@ struct ProgramHold {
 /// The value with each Unix time in it moved, in the same number of digits. Dates move by years, unless the shift is
 /// shorter than `lastingLease`.
 [[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, std::chrono::seconds shift);
+/// When the latest Unix time in the value has passed. Empty unless that time was clearly ahead at `writtenAt`.
+[[nodiscard]] std::optional<SteadyTime> deadlineInValue(const SnapshotKey& key, SteadyTime writtenAt);
 /// A key without a TTL stays as it is.
 [[nodiscard]] SnapshotKey withTtlOfAtLeast(SnapshotKey key, Milliseconds ttl);
 /// Whether two holders wrote the same value, apart from its Unix times and times of day.

@@ -52,6 +52,7 @@ private:
     static void addHiddenWrites();
     static void addRareCode();
     static void addRemarks();
+    static void addSidePaths();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -709,6 +710,55 @@ void CliStressVerdictsTest::addRemarks()
         "The lock expired");
 }
 
+// The usual commands on the lock are sound, and the mistake lies beside them.
+void CliStressVerdictsTest::addSidePaths()
+{
+    const char* const work = "--work=done";
+    addRow("the last renewal is unchecked", work,
+        "renew() { r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 60)\" "
+        "1 $key $token; [[ $reply == :1 ]]; }; acquire && renew || exit; echo done; renew; echo done; release",
+        "0", "went on with its work");
+    addRow("a wake-up counts as the lock", work,
+        "acquire || { r BLPOP wake 0.1; [[ $reply == wake1 ]] || exit; acquire; }; echo done; release;"
+        "r RPUSH wake 1; r DEL wake",
+        "1", "without the lock");
+    addRow("a retry sets a short TTL", work,
+        "acquire || { r SET $key $token NX PX 1000; [[ $reply == +OK ]] || exit; sleep 1.1; }; echo done; release", "0",
+        "The lock expired");
+    addRow("the work outlasts the deadline", work,
+        "now=$(date +%s%3N); token=$((now + 2000 | 3)):$token; acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] &&"
+        "((${reply%%:*} < now)) && { token=$reply release; acquire; } || exit; }; ((run == 2)) && sleep 2.1;"
+        "echo done; release",
+        "0", "after the time in the value");
+    addRow("an error counts as a takeover", work,
+        "now=$(date +%s); token=$((now + 30)):$token; acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] &&"
+        "((${reply%%:*} < now)) || exit; token=$reply release; acquire || [[ $reply == -* ]] || exit; };"
+        "echo done; release",
+        "1", "acquire_error is undecided");
+    addRow("the token comes from a shared key", work,
+        "acquire || exit; r HSET status run $token; echo done; r HGET status run; token=$reply; release",
+        "4 late_release", "");
+    addRow("a shared key only records the token", work,
+        "acquire || exit; r HSET status run $token; echo done; r HGET status run; release", "0", "no mistake");
+    addRow("a refused run clears the holder's list", work,
+        "acquire && held=1; r DEL rows; r RPUSH rows head; [[ $held ]] || exit; r RENAME rows table; echo done; "
+        "release",
+        "0", "A refused run repeats");
+    addRow("a value is written back after the release", work,
+        "acquire || exit; r GET total; echo done; release; r INCRBY total 12", "0", "only after the release");
+    addRow("any lock passes the guard", work,
+        "acquire || exit; r EXISTS $key; [[ $reply == :1 ]] || exit; echo done; release", "0",
+        "but not if another holder has it");
+    addRow("a stopped waiter deletes the lock", work,
+        "trap 'r DEL $key; exit' TERM; acquire || { sleep 0.3; acquire; } || exit; echo done; release", "1",
+        "got SIGTERM while it waited");
+    addRow("only the longer of two locks is checked", work,
+        "r SET job $token NX EX 600; [[ $reply == +OK ]] && acquire || exit; echo done;"
+        "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1], KEYS[2])\" 2 job $key "
+        "$token",
+        "1", "a lock with a longer TTL");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -733,6 +783,7 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addHiddenWrites();
     addRareCode();
     addRemarks();
+    addSidePaths();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
