@@ -28796,6 +28796,50 @@ To declare what is normal for some keys, add lines like these to
         <source>Only a time tells holders apart, so two runs can write the same token.</source>
         <translation>持有者之间只靠时间区分，因此两次运行可能写入相同的令牌。</translation>
     </message>
+    <message>
+        <source>A write follows the release</source>
+        <translation>释放之后仍有写入</translation>
+    </message>
+    <message>
+        <source>The program reads a key during the hold, but writes that key only after the release.</source>
+        <translation>程序在持有期间读取一个键，却在释放之后才写入该键。</translation>
+    </message>
+    <message>
+        <source>If the lock protects that key, send the write before the release.</source>
+        <translation>如果该键受此锁保护，请在释放之前发送写入。</translation>
+    </message>
+    <message>
+        <source>The work outlasts the deadline in the lock</source>
+        <translation>工作超出了锁中的截止时间</translation>
+    </message>
+    <message>
+        <source>The program works after the time in the value has passed, when another run may take the lock over.</source>
+        <translation>值中的时间已过，程序却仍在工作，而此时另一次运行可能接管该锁。</translation>
+    </message>
+    <message>
+        <source>Set a later deadline, or move it with each renewal.</source>
+        <translation>请设置更晚的截止时间，或在每次续期时推后该时间。</translation>
+    </message>
+    <message>
+        <source>A run that got SIGTERM while it waited for %1 changed the holder&apos;s lock. In the signal handler, release the lock only if it has the run&apos;s token.</source>
+        <translation>一次运行在等待 %1 时收到 SIGTERM，随后更改了持有者的锁。在信号处理函数中，请仅当锁带有本次运行的令牌时才释放它。</translation>
+    </message>
+    <message>
+        <source>Another holder&apos;s lock passes for the run&apos;s own</source>
+        <translation>另一持有者的锁被当作本次运行自己的锁</translation>
+    </message>
+    <message>
+        <source>A run stops its work if the lock is gone, but not if another holder has it.</source>
+        <translation>锁不存在时，运行会停止工作；锁由另一持有者持有时却不会停止。</translation>
+    </message>
+    <message>
+        <source>Compare the lock&apos;s value with the run&apos;s token.</source>
+        <translation>请将锁的值与本次运行的令牌比较。</translation>
+    </message>
+    <message>
+        <source>The run still had a lock with a longer TTL, which protects the command only if every holder takes it.</source>
+        <translation>该运行当时仍持有一个 TTL 更长的锁，但只有每个持有者都获取那个锁，它才能保护该命令。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
