@@ -106,16 +106,16 @@ for server in "${servers[@]}"; do
     echo "try-servers.sh: $server is $version" >&2
     [[ $fetch_only == no ]] || continue
     log=$store/$suite-$package-tests.log
-    PATH=$folder/path:$PATH ctest --test-dir "$build" -R "${regex:-^($(server_tests))\$}" --output-on-failure "$@" >"$log" 2>&1 ||
+    PATH=$folder/path:$PATH ctest --test-dir "$build" -R "${regex:-^($(server_tests))(_part[0-9]+)?\$}" --output-on-failure "$@" >"$log" 2>&1 ||
         { status=1 && cat "$log" >&2; }
     # Only this log has the output of tests that have passed. A row of test data that makes no sense says so.
     if [[ $may_skip == no ]] && grep -a '^SKIP *:' "$build/Testing/Temporary/LastTest.log" | grep -v 'not applicable:' >&2; then
         echo "try-servers.sh: $version: these tests were skipped" >&2
         status=1
     fi
-    read -r bad all < <(sed -nE 's/^[0-9]+% tests passed, ([0-9]+) tests failed out of ([0-9]+).*/\1 \2/p' "$log") || bad=0 all=0
+    read -r all bad < <(sed -nE 's/^[0-9]+% tests passed(, ([0-9]+) tests failed)? out of ([0-9]+).*/\3 \2/p' "$log") || all=0 bad=0
     failed=$(sed -nE 's/^[[:space:]]+[0-9]+ - (tst_[a-z]+).*/\1/p' "$log" | sort -u | paste -sd ' ')
-    echo "try-servers.sh: $version: $((all - bad)) of $all tests passed" >&2
+    echo "try-servers.sh: $version: $((all - ${bad:-0})) of $all tests passed" >&2
     rows+=("| $version | $suite, \`$package\` | ${failed:-none} |")
 done
 if [[ $fetch_only == no ]]; then
