@@ -122,7 +122,7 @@ public:
         case KeyType::List:
             return key.startsWith("redisson_lock_queue:");
         case KeyType::SortedSet:
-            return key.startsWith("redisson_lock_timeout:");
+            return key.startsWith("redisson_lock_timeout:") || key.startsWith("redisson_lock_alive:");
         case KeyType::Hash:
         case KeyType::Set:
         case KeyType::Other:
@@ -162,6 +162,8 @@ public:
             { "dad0f8d619e548e04f21fb48d50be5034df3adae", "spin acquire", version },
             { "46b5551ba403d6152a7a6eca122e08728d6c8c66", "fenced acquire", version },
             { "8f6ed299ffd259f0539c20f89253998c0777ea75", "fair acquire", "Redisson 4.8" },
+            { "40cbdddefd5c54b98e0d3c1181a153d6f8a06a36", "fair acquire (4.9)", "Redisson 4.9" },
+            { "13ccae82c8b67bc6bca32ee3ed6c2c96ce866a54", "fair force-release (4.9)", "Redisson 4.9" },
             { "71ed11d4e4818119ac560b3d670a7f08256afc46", "fair force-release", version } };
     }
 

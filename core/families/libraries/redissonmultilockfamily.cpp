@@ -153,7 +153,8 @@ public:
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
     {
-        return { { "eba4f75b2998ef1ead8e55019d89d93d85dadf60", "acquire", "Redisson 4.8" } };
+        return { { "eba4f75b2998ef1ead8e55019d89d93d85dadf60", "acquire", "Redisson 4.8" },
+            { "78c07d1ffd4b1ff649dff480c46da1ba6bf6acd6", "acquire (4.9)", "Redisson 4.9" } };
     }
 
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
