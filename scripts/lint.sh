@@ -16,7 +16,7 @@ git cat-file -e "$baseline^{commit}" || { echo "lint.sh: commit $baseline is mis
 new_files() {
     awk -F / '{ module = ($2 == "memory" ? "deployment" : $2 == "errors" ? "base" : $2) }
         { name = $1 "/" ($1 == "tests" || NF < 3 ? "" : module) "/" $NF } NR == FNR { old[name]; next } !(name in old)' \
-        <(git ls-tree -r --name-only "$baseline") <(git diff --name-only --diff-filter=A --find-renames "$baseline")
+        <(git ls-tree -r --name-only "$baseline") <(git diff --name-only --diff-filter=A --find-renames -l0 "$baseline")
     git ls-files --others --exclude-standard
 }
 
