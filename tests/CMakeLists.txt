@@ -174,7 +174,8 @@ function(lockscope_add_tests program label sources)
         set_tests_properties(${name} PROPERTIES
             LABELS "${label}" TIMEOUT 300 ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}"
             ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;TERM=xterm;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
-        if(source MATCHES "${sanitized_tests}")
+        # Without optimization, the review of tst_overload's 50,000 locks takes minutes. CI runs it in the release build.
+        if(source MATCHES "${sanitized_tests}" AND NOT name STREQUAL "tst_overload")
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
             add_dependencies(tests_of_sanitized ${program})
         endif()
