@@ -78,10 +78,8 @@ while read -r groups; do
     while read -r -t 15 next; do
         groups+="|$next" built=$((built + 1))
     done
-    jobs=8
-    ((built < 3)) || jobs=12 # the compiler has finished
     say "running the tests of $groups"
-    "${tests[@]}" --parallel "$jobs" --label-regex "$groups" --label-exclude alone "${options[@]}" </dev/null || status=$?
+    "${tests[@]}" --label-regex "$groups" --label-exclude alone "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
