@@ -9,22 +9,29 @@
 
 namespace lockscope {
 
-/// Releases a lock whose holder still renews it. If a renewal falls between the preview and the release, the dialog
-/// asks once more, and this function agrees. Returns whether the release finished within `patienceMs`.
+/// Releases a lock whose holder still renews it, and returns whether the server did so within `patienceMs`.
+/// A release is refused if it meets a renewal that the operator has not acknowledged. This function therefore waits
+/// until the dialog reports a renewal, because that acknowledgment covers all later ones.
 inline bool releaseRenewedHold(const QPointer<ForceReleaseDialog>& dialog, int patienceMs)
 {
-    const auto advance = [&dialog] {
-        if (!dialog || dialog->review().finished())
+    bool isAcknowledged = false;
+    bool isReleased = false;
+    const auto advance = [&] {
+        if (!dialog || dialog->review().finished()) {
+            // The dialog closes by itself only after a plain release.
+            isReleased = !dialog || !dialog->review().releasedIndexes().isEmpty();
             return true;
+        }
 
         auto* agreement = dialog->findChild<QWidget*>(QStringLiteral("writtenHolds"))->findChild<QCheckBox*>();
+        isAcknowledged = isAcknowledged || agreement->isVisible();
         if (agreement->isVisible() && !agreement->isChecked())
             agreement->click();
-        if (QPushButton* release = buttonIn(*dialog, QStringLiteral("Force-release")))
+        if (QPushButton* release = buttonIn(*dialog, QStringLiteral("Force-release")); release && isAcknowledged)
             release->click();
         return false;
     };
-    return QTest::qWaitFor(advance, patienceMs);
+    return QTest::qWaitFor(advance, patienceMs) && isReleased;
 }
 
 } // namespace lockscope
