@@ -282,6 +282,8 @@ void LocksPage::showPanels()
 {
     const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
+    // The splitter would make room only with the next events, and a frame that is already due would precede them.
+    m_tableAndSide->refresh();
 }
 
 // The parts must not widen the window when bad news adds badges to the toolbar.
