@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
+#include "locks/ownholds.h"
 #include "problemlines/answerentries.h"
 #include "recording/lockhistory.h"
 #include "support/busyshop.h"
@@ -111,6 +112,7 @@ public:
     bool seesStandstill = false;
     std::optional<Rule> longHoldRule; ///< if set, reports each hold from its 15th second on
     qsizetype working = 1;
+    std::optional<LockRecord> listedHold; ///< if set, the record of the current hold
     BusyShop shop;
     TracedCauses causes;
     TraceReport latestTrace;
@@ -212,6 +214,8 @@ private:
         shop.holds.clear();
         if (m_holder >= 0 || isLeader)
             shop.holds.insert({ 0, key }, { .firstKey = key, .held = 1, .hasLeader = isLeader });
+        if (m_holder >= 0 && listedHold)
+            shop.holds[{ 0, key }].oldest = { SharedLock(*listedHold) };
         shop.wallMs = BusyShop::startMs + m_nowMs - 1000;
         shop.tick();
         causes.follow(shop.trends);
@@ -307,6 +311,7 @@ private Q_SLOTS:
     void theNoteFollowsTheLengthOfSlowHolds_data();
     void theNoteFollowsTheLengthOfSlowHolds();
     void aHeldLockIsNotQuiet();
+    void anOwnHoldSilencesTheEarlierSlowHolds();
     void aStoppedWorkerIsListedOnce();
     void aStoppedTraceIsDated();
     void theGoodAnswerHasNoCounter();
@@ -942,6 +947,27 @@ void WaitingLineTest::aHeldLockIsNotQuiet()
 
     stage.run(30);
     QVERIFY(stage.shop.trends.groups().front().quietSinceMs != 0 && stage.shop.trends.quietSinceMs() != 0);
+}
+
+void WaitingLineTest::anOwnHoldSilencesTheEarlierSlowHolds()
+{
+    LineStage stage(oneSlowLineWorker());
+    QVERIFY(stage.secondsUntil(u"Slow holds"_s, 60) <= 60);
+
+    LockRecord hold;
+    hold.key = stage.key;
+    hold.token = "0badcafe0badcafe";
+    hold.hasToken = true;
+    stage.listedHold = hold;
+    stage.workers = { { 60'000 }, { 60'000 }, { 60'000 } };
+    stage.run(3);
+    QCOMPARE(stage.line().title, u"Slow holds"_s);
+
+    noteOwnHold(hold.token);
+    const QList<AnswerEntry> entries = stage.entries();
+    forgetOwnHold(hold.token);
+    for (const AnswerEntry& entry : entries)
+        QVERIFY2(!entry.note.sentence.contains(u"lock:stock"), qPrintable(entry.note.sentence));
 }
 
 void WaitingLineTest::aStoppedWorkerIsListedOnce()

@@ -204,6 +204,7 @@ private Q_SLOTS:
     void theHealthyTwinHasNoEntry();
     void aStoppedJobStaysOneEntry();
     void onlyAChangeIsASlowdown();
+    void aSlowdownEndsWithItsLastSlowHold();
     void aSingleExpiryIsPast();
     void anEndedProblemKeepsItsProof();
     void tracesAreOneEntryAndAFailedActionSaysSo();
@@ -290,6 +291,24 @@ void TimelineTest::onlyAChangeIsASlowdown()
         window.watch.watchFor(150s);
         const QStringList lines = window.lines();
         QVERIFY2(lines.filter(u"Slowdown"_s).size() == (isChange ? 1 : 0), qPrintable(lines.join(u'\n')));
+    }
+}
+
+void TimelineTest::aSlowdownEndsWithItsLastSlowHold()
+{
+    replay::Site site({ "key=lock:pay ttl=60s work=40ms pause=2s retry=100ms start=10s",
+        "key=lock:pay ttl=60s work=3s pause=400ms retry=100ms start=70s until=130s" });
+    TimelineWindow window(site);
+    window.watch.watchFor(150s);
+
+    // The entry must also keep its end after the logs have forgotten the slow holds.
+    for (int minute = 0; minute < 4; ++minute) {
+        window.watch.watchFor(1min);
+        const QList<TimelineEntry> entries = window.entries();
+        QVERIFY2(entries.size() == 1 && entries.first().slowdown, qPrintable(window.lines().join(u'\n')));
+        QVERIFY(entries.first().slowdown->isSpell);
+        const qint64 endedSecond = (entries.first().endedMs - shiftStartMs) / 1000;
+        QVERIFY2(endedSecond >= 127 && endedSecond <= 134, QByteArray::number(endedSecond).constData());
     }
 }
 

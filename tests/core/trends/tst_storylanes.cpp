@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/overruledfinding.h"
-#include "reports/diagnosis/holdchart.h"
+#include "reports/diagnosis/holdplot.h"
 #include "reports/diagnosis/lockchronicle.h"
 #include "support/chronicletext.h"
 #include "support/testseed.h"
@@ -25,6 +25,7 @@ private Q_SLOTS:
     void theDiagnosisOverrulesATrace();
     void randomStoriesKeepTheRules();
     void aMutexHasOneHolderAtATime();
+    void tracedWaitersEndWithTheirTrace();
 
 private:
     using Kind = StorySpan::Kind;
@@ -432,6 +433,21 @@ void StoryLanesTest::aMutexHasOneHolderAtATime()
         QVERIFY(drawn.size() >= turns.history->intervals.size());
         QCOMPARE(faultOfMutexLanes(drawn), QString());
     }
+}
+
+void StoryLanesTest::tracedWaitersEndWithTheirTrace()
+{
+    // Each column is one second. Redis lists Redisson's waiters, so the watch sees them without a trace.
+    const auto waitingSeconds = [](const QByteArray& family) {
+        LockHistory history;
+        history.locks = { { .key = "lock:export", .family = family } };
+        history.waits = { { .waiters = 1, .fromMs = 10'000, .untilMs = 89'500 } };
+
+        const HoldChart chart { .history = shareHistory(history), .tracedPeriod = { 5000, 19'500 } };
+        return std::ranges::count(plotHolds(chart, {}, { .period = { 0, 100'000 }, .columns = 100 }).waits, true);
+    };
+    QCOMPARE(waitingSeconds({}), 10);
+    QCOMPARE(waitingSeconds("redisson"), 80);
 }
 
 QTEST_GUILESS_MAIN(StoryLanesTest)

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/lockactionbar.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "locks/ownholds.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "story/currenthold.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
@@ -13,7 +15,9 @@
 #include <QClipboard>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScopeGuard>
 #include <QStackedWidget>
+#include <QToolButton>
 
 #include <algorithm>
 #include <array>
@@ -45,6 +49,7 @@ private Q_SLOTS:
     void everyActionTakesTheSubjectOfItsPage();
     void previousChangeTakesTheSubjectOfItsPage();
     void aDeselectedRowIsNoTarget();
+    void thePageOfAnOwnHoldOffersNoForceRelease();
     void copiedCommandsSpareTheNextHolder();
     void searchSelectsOnlyAnExactKey_data();
     void searchSelectsOnlyAnExactKey();
@@ -205,6 +210,23 @@ QString PageSubjectsTest::copied(ActionId id) const
     QApplication::clipboard()->clear();
     m_live->action(id)->trigger();
     return QApplication::clipboard()->text();
+}
+
+void PageSubjectsTest::thePageOfAnOwnHoldOffersNoForceRelease()
+{
+    QVERIFY(hold({ "walrus", "zebra" }));
+    openPage(ActionId::ShowHistory, true);
+    const auto* current = m_live->part<CurrentHold>();
+    const auto* release = current->findChild<QToolButton*>(u"releaseLocks"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(release->isVisible(), releasePatience);
+
+    const QByteArray token = listed("lock:zebra")->token;
+    noteOwnHold(token);
+    const auto forget = qScopeGuard([&token] { forgetOwnHold(token); });
+    openPage(ActionId::ShowHistory, true);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        visibleText(*current).contains(u"To release your hold"), qPrintable(visibleText(*current)), releasePatience);
+    QVERIFY(!release->isVisible());
 }
 
 void PageSubjectsTest::aDeselectedRowIsNoTarget()
