@@ -2,8 +2,10 @@
 #pragma once
 
 #include <QByteArray>
+#include <QtEndian>
 
 #include <bit>
+#include <utility>
 
 namespace lockscope {
 
@@ -60,10 +62,22 @@ public:
             return fault();
         return quint8(*m_at++);
     }
-    quint64 number()
+    /// Inlined, because a reader calls it several times for each entry, and most numbers have one or two bytes.
+    [[gnu::always_inline]] quint64 number()
     {
-        if (m_at != m_end && quint8(*m_at) < 0x80) // most are small
-            return quint8(*m_at++);
+        if (left() < 2)
+            return largeNumber();
+
+        const auto low = quint8(m_at[0]);
+        const auto high = quint8(m_at[1]);
+        if (low < 0x80) {
+            m_at += 1;
+            return low;
+        }
+        if (high < 0x80) {
+            m_at += 2;
+            return quint64(low & 0x7F) | quint64(high) << 7;
+        }
         return largeNumber();
     }
     qint64 signedNumber()
@@ -75,15 +89,12 @@ public:
     {
         if (left() < 4)
             return fault();
-        quint32 value = 0;
-        for (int shift = 0; shift < 32; shift += 8)
-            value |= quint32(quint8(*m_at++)) << shift;
-        return value;
+        return qFromLittleEndian<quint32>(std::exchange(m_at, m_at + 4));
     }
     float real() { return std::bit_cast<float>(four()); }
     QByteArray bytes() { return view().toByteArray(); }
     /// The same where they stand: most names are read to be skipped.
-    QByteArrayView view()
+    [[gnu::always_inline]] QByteArrayView view()
     {
         const quint64 size = number();
         if (size > quint64(left())) {
@@ -102,7 +113,7 @@ public:
     }
 
 private:
-    quint64 largeNumber()
+    [[gnu::noinline]] quint64 largeNumber()
     {
         quint64 value = 0;
         for (int shift = 0; shift < 64; shift += 7) {

@@ -114,14 +114,27 @@ RecordedShare readRecordedShare(ByteUnpacker& in)
     return share;
 }
 
-/// A slot can have a new key for every hold, so the buffer of the previous key is used again if nobody shares it.
-QByteArray copiedInto(QByteArray buffer, QByteArrayView bytes)
+/// Most names have the family of the previous one, and an assignment would cost two atomic operations.
+void shareText(QByteArray& target, const QByteArray& text)
 {
-    if (!buffer.isDetached() || buffer.capacity() < bytes.size())
-        return bytes.toByteArray();
-    buffer.resize(bytes.size());
-    std::copy(bytes.begin(), bytes.end(), buffer.data());
-    return buffer;
+    if (target.constData() != text.constData())
+        target = text;
+}
+
+/// A slot can have a new key for every hold, so the buffer of the previous key is used again if nobody shares it.
+void copyName(RecordedName& kept, const RecordedName& name)
+{
+    kept.database = name.database;
+    kept.node = name.node;
+    kept.type = name.type;
+    shareText(kept.family, name.family);
+    if (!kept.key.isDetached() || kept.key.capacity() < name.key.size()) {
+        kept.key = QByteArray(name.key.constData(), name.key.size());
+        return;
+    }
+
+    kept.key.resize(name.key.size());
+    std::ranges::copy(name.key, kept.key.data());
 }
 
 qint64 msBetween(SteadyTime from, SteadyTime to) { return std::chrono::duration_cast<Milliseconds>(to - from).count(); }
@@ -719,10 +732,12 @@ EntryReader::Tenant* EntryReader::tenantOf(quint64 slot)
     return tenant && *tenant != Tenant::None ? tenant : nullptr;
 }
 
-QByteArray EntryReader::text(ByteUnpacker& in) const
+/// The text ends with the next entry.
+const QByteArray& EntryReader::text(ByteUnpacker& in) const
 {
+    static const QByteArray unknown;
     const quint64 number = in.number();
-    return number < m_texts.size() ? m_texts[number] : QByteArray();
+    return number < m_texts.size() ? m_texts[number] : unknown;
 }
 
 bool EntryReader::readName(ByteUnpacker& in)
@@ -730,10 +745,10 @@ bool EntryReader::readName(ByteUnpacker& in)
     const quint64 slot = in.number();
     if (slot >= SlotTable<Slot>::mostSlots)
         return false;
-    RecordedName name;
+    RecordedName& name = m_lastName;
     name.database = qint32(in.signedNumber());
     name.node = quint16(in.number());
-    name.family = text(in);
+    shareText(name.family, text(in));
     name.type = KeyType(std::min<quint8>(in.byte(), quint8(KeyType::Other)));
     const QByteArrayView key = in.view();
     name.key = QByteArray::fromRawData(key.data(), key.size());
@@ -744,11 +759,8 @@ bool EntryReader::readName(ByteUnpacker& in)
     tenant = isSame || m_receiver.wants(name) ? Tenant::Gone : Tenant::Unwanted;
     if (tenant == Tenant::Unwanted)
         return true;
-    if (!isSame) {
-        RecordedName& kept = m_slots.at(quint32(slot)).name;
-        name.key = copiedInto(std::move(kept.key), key);
-        kept = std::move(name);
-    }
+    if (!isSame)
+        copyName(m_slots.at(quint32(slot)).name, name);
     m_receiver.onName(quint32(slot), isSame);
     return true;
 }

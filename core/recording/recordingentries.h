@@ -165,7 +165,7 @@ private:
     [[nodiscard]] bool readEvent(ByteUnpacker& in);
     [[nodiscard]] bool readGap(ByteUnpacker& in);
     [[nodiscard]] std::optional<qint64> optionalTime(ByteUnpacker& in) const;
-    [[nodiscard]] QByteArray text(ByteUnpacker& in) const;
+    [[nodiscard]] const QByteArray& text(ByteUnpacker& in) const;
 
     EntryReceiver& m_receiver;
     qint64 m_nowMs = 0;
@@ -175,6 +175,7 @@ private:
     SegmentHolders m_holders;
     SlotTable<Tenant> m_tenants; // small, so that what is skipped costs no look at the rest
     SlotTable<Slot> m_slots; // of those that are wanted
+    RecordedName m_lastName; // its key is valid only while its entry is read
     RecordedLock m_unwanted; // takes what nobody wants to know
 };
 
