@@ -161,7 +161,7 @@ HoldHistory::Pattern* HoldHistory::learnedPatternOf(QByteArrayView key)
         return found == m_index.constEnd() ? nullptr : &m_patterns[*found];
     };
     Pattern* own = find(peerPatternOf(key));
-    if (own && (own->total >= fewestHolds || own->isLeftToExpire()))
+    if (!m_hasFormerGroups || (own && (own->total >= fewestHolds || own->isLeftToExpire())))
         return own;
 
     Pattern* former = find(formerPatternOf(key));
@@ -195,6 +195,7 @@ void HoldHistory::clear()
     m_patterns.clear();
     m_index.clear();
     m_hand = 0;
+    m_hasFormerGroups = false;
     m_lockKeys.clear();
     ++m_changes;
 }
@@ -256,6 +257,7 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         pattern.used = true;
         if (saved[QStringLiteral("former_group")].toBool())
             pattern.isFormerGroup = true;
+        m_hasFormerGroups = m_hasFormerGroups || pattern.isFormerGroup || pattern.name == formerStarGroup;
         pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
         if (const int tail = saved[QStringLiteral("slow_tail")].toInt();
             tail > pattern.tailBucket && tail < bucketCount)

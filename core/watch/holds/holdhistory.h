@@ -116,6 +116,7 @@ private:
     QHash<QByteArray, size_t> m_index;
     size_t m_hand = 0; ///< where the search for room continues
     quint64 m_changes = 0;
+    bool m_hasFormerGroups = false; ///< if not, a key needs only one pattern
 };
 
 } // namespace lockscope
