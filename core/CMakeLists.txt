@@ -8,10 +8,10 @@ set_source_files_properties(base/version.cpp PROPERTIES
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|serverlink|subscriber|transport|tcptransport|unixtransport))"
     "locks/(changes/changebacklog|evidence/contention|names/(credentialname|keypattern|namevocabulary|namewords|similarnames)|renewalrhythm|verdict)"
-    "families/(familyregistry|leasedefaults|libraryhabits|librarysection|lockrole|secretvalue|guessablevalue|publictoken|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
+    "families/(familyregistry|libraryhabits|librarysection|lockrole|secretvalue|guessablevalue|publictoken|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector|keycrowds|possiblesample)|discovery/(keytemplate|nameshapes))"
-    "watch/holds/(announcedholds|holdending|lossevidence)"
+    "watch/holds/(announcedholds|holdending|holdhistory|lossevidence)"
     "watch/state/(changetriage|droppedchanges|fieldowners|holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/((effects|sums|waits|keys)/[a-z]+|commands/(command|hold)[a-z]+|node/(nodetrace|capturefilter))"
@@ -21,7 +21,8 @@ set(fast
     "base/text/jsonwriter"
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
-    "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|holdsums|liveholds|segmentfile)")
+    "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|holdsums|liveholds|segmentfile)"
+    "recording/(historyoutliner|recordedscope|segmentholders|summedhistory)")
 set(fast_sources "")
 foreach(names IN LISTS fast)
     set(found ${core_sources})
