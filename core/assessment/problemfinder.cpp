@@ -5,6 +5,7 @@
 #include "assessment/commoncause.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holdidentity.h"
+#include "assessment/problemage.h"
 #include "assessment/rules/periodrules.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
@@ -170,21 +171,18 @@ std::vector<std::vector<AssessedLock>> splitByDeadline(std::vector<AssessedLock>
     return parts;
 }
 
-void addHoldProblem(std::vector<Problem>& problems, const std::vector<AssessedLock>& members, qint64 nowMs)
+void addHoldProblem(std::vector<Problem>& problems, const std::vector<AssessedLock>& members, const EvidenceMoment& now)
 {
     Problem& problem = problems.emplace_back(
         Problem::of(members.front().verdict.rule, TraceSeverity::Info, TraceCertainty::Probable));
     addProblemLocks(problem, members);
     problem.rule = problem.verdict.rule;
     problem.certainty = problem.verdict.certainty;
-    problem.startedAtMs = nowMs;
+    problem.startedAtMs = now.wallMs;
     for (const AssessedLock& lock : members) {
         problem.severity = std::max(problem.severity, lock.verdict.severity);
-        // A leader may have held its lock for days before it stopped.
-        const Milliseconds age = problem.rule == Rule::RenewalsStopped
-            ? std::min(lock.verdict.heldFor, lock.verdict.quietFor)
-            : lock.verdict.heldFor;
-        problem.startedAtMs = std::min(problem.startedAtMs, nowMs - age.count());
+        const Milliseconds age = problemAgeOf(lock.record(), lock.verdict, now.steady);
+        problem.startedAtMs = std::min(problem.startedAtMs, now.wallMs - age.count());
     }
     for (const SharedLock& lock : problem.locks)
         problem.keys.append(lock->key);
@@ -303,7 +301,7 @@ QByteArray likelyCauseOf(const AssessedLock& lock, bool sharesToken)
 }
 
 /// Blocking and abandoned locks. One process is one cause; abandoned locks with similar names probably have one too.
-void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks, qint64 nowMs)
+void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedLock>& locks, const EvidenceMoment& now)
 {
     // Data, or a presumed or merely notable lock, must not share the advice of the others.
     using Cause = std::tuple<Rule, Liveness, bool, bool, bool, qint32, QByteArray>;
@@ -318,7 +316,7 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
             continue;
         // A command and a heading can name only one field of a key.
         if (hasSeparateLocks(lock.record()) && lock.verdict.isContended)
-            addHoldProblem(problems, { lock }, nowMs);
+            addHoldProblem(problems, { lock }, now);
         else
             byProcess[causeOf(lock, processOfCandidate(*lock.candidate))].push_back(lock);
     }
@@ -347,7 +345,7 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
     joinCommonStops(parts);
     joinStoppedFleet(parts);
     for (const std::vector<AssessedLock>& part : parts)
-        addHoldProblem(problems, part, nowMs);
+        addHoldProblem(problems, part, now);
 }
 
 /// Records carry copies of a finding from different reports of a trace.
@@ -767,7 +765,7 @@ ProblemReport ProblemFinder::diagnose(
     addFindingProblems(diagnosis.problems, locks, trace, now);
     joinLateReleases(diagnosis.problems);
     addLaterExpiries(diagnosis.problems, m_account, now);
-    addHoldProblems(diagnosis.problems, locks, now.wallMs);
+    addHoldProblems(diagnosis.problems, locks, now);
     addUnexplained(diagnosis.problems, rules::deniedReleases(m_account, m_errors));
     if (trace)
         addUnexplained(diagnosis.problems, rules::failingScripts(*trace, m_errors));

@@ -3,6 +3,7 @@
 
 #include "assessment/commoncause.h"
 #include "assessment/holdidentity.h"
+#include "assessment/problemage.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
@@ -119,7 +120,7 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
     problem.waiting = verdict.waiting;
     problem.isWaiterCountExact = verdict.isWaiterCountExact;
     problem.isContended = verdict.isContended;
-    problem.startedAtMs = event.atMs - verdict.heldFor.count();
+    problem.startedAtMs = event.atMs - (isNote ? verdict.heldFor : problemAgeOf(*lock, verdict, end)).count();
     problem.ending = ending;
     const QByteArray what = verdict.finding ? verdict.finding->keys.join(' ')
                                             : QByteArray(QByteArray::number(int(ending)) + groupPatternOf(event.key));
