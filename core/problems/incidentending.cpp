@@ -90,18 +90,23 @@ void endByAuditedReleases(RecordedIncident& incident)
             restoredBy.insert(entry.key, std::max(restoredBy.value(entry.key), entry.id));
     }
 
+    qsizetype released = 0;
     for (const AuditEntry& entry : std::as_const(incident.actions)) {
         const auto hold = std::ranges::find(incident.holds, entry.key, &IncidentHold::key);
         if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld
             || restoredBy.value(entry.key) > entry.id)
             continue;
-        hold->ending = HoldEnd::Forced;
+        const bool isForced = entry.action != QLatin1StringView(auditaction::release);
+        hold->ending = isForced ? HoldEnd::Forced : HoldEnd::Released;
         hold->endedMs = entry.atMs;
-        hold->forcedBy = entry.osUser + u'@' + entry.host;
+        if (isForced)
+            hold->forcedBy = entry.osUser + u'@' + entry.host;
+        else
+            ++released;
     }
 
-    const qsizetype forced = std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending);
-    if (forced > 0 && (incident.kind == ProblemKind::Deadlock || forced >= incident.keyCount))
+    released += std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending);
+    if (released > 0 && (incident.kind == ProblemKind::Deadlock || released >= incident.keyCount))
         endIncidentWithItsHolds(incident);
 }
 

@@ -92,6 +92,7 @@ private Q_SLOTS:
     void theNextProcessKnowsWhenTheDeadlockWasBroken();
     void aLateReportRevivesNoDeadlock();
     void theEndOfAStuckHoldIsNewsAtOnce();
+    void anAuditedReleaseIsNotCalledForced();
     void anIncidentCallsNoLockStillHeld();
     void anEndedProblemIsInThePastTense();
     void refusedClientsAreNotCalledWaiters();
@@ -267,6 +268,26 @@ void EndedEvidenceTest::theEndOfAStuckHoldIsNewsAtOnce()
 
     problems.update(locks.now(), false);
     QVERIFY(!problems.isOutdated());
+}
+
+void EndedEvidenceTest::anAuditedReleaseIsNotCalledForced()
+{
+    Site site({ "key=lock:billing ttl=1h", "key=lock:billing ttl=1h retry=500ms start=-20s" });
+    site.diagnose(true);
+    for (const char* action : { auditaction::release, auditaction::forceRelease }) {
+        RecordedIncident incident = site.diagnosed().value(0);
+        AuditEntry& entry = incident.actions.emplace_back();
+        entry.action = QString::fromLatin1(action);
+        entry.key = "lock:billing";
+        entry.outcome = u"released"_s;
+        entry.atMs = incident.lastSeenMs + 5000;
+        endByAuditedReleases(incident);
+
+        const bool isForced = QByteArrayView(action) == QByteArrayView(auditaction::forceRelease);
+        QCOMPARE(incident.endedMs, incident.actions.constLast().atMs);
+        QCOMPARE(incident.ending, isForced ? HoldEnd::Forced : HoldEnd::Released);
+        QCOMPARE(incidentEndingText(incident, incident.holds.value(0)).contains(u"force"), isForced);
+    }
 }
 
 void EndedEvidenceTest::anIncidentCallsNoLockStillHeld()
