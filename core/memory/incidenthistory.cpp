@@ -4,6 +4,8 @@
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "base/projection.h"
+#include "base/text/bytetext.h"
+#include "locks/ownholds.h"
 #include "memory/auditbook.h"
 #include "memory/leadfile.h"
 #include "memory/othernames.h"
@@ -176,6 +178,17 @@ Status addPastIncidents(
     });
 }
 
+/// A diagnosis in another process cannot know that the operator of this one holds a lock in order to pause its job.
+void removeIncidentsOfOwnHolds(QList<RecordedIncident>& incidents)
+{
+    const auto own
+        = mapTo<QSet<QString>>(tokensOfOwnHolds(), [](const QByteArray& token) { return tokenFingerprint(token); });
+    const auto isOwn = [&own](const IncidentHold& hold) { return own.contains(hold.fingerprint); };
+    incidents.removeIf([&isOwn](const RecordedIncident& incident) {
+        return !incident.holds.isEmpty() && std::ranges::all_of(incident.holds, isOwn);
+    });
+}
+
 /// Of the files of other addresses, only the entries about this deployment.
 QList<RecordedIncident> diagnosedUnderAllNames(const QList<ConnectionSpec>& specs, const QString& auditFile,
     qint64 sinceMs, const ServerLineage& lineage, QList<Error>* unreadable)
@@ -225,6 +238,7 @@ Result<QList<RecordedIncident>> diagnosedIncidents(const QString& file, const QS
     incidents->removeIf([releasedSinceMs](const RecordedIncident& one) {
         return std::max(one.lastSeenMs, one.endedMs) < releasedSinceMs;
     });
+    removeIncidentsOfOwnHolds(*incidents);
 
     const QList<AuditEntry> entries = actionsDuring(*incidents, auditFile);
     for (RecordedIncident& incident : *incidents) {

@@ -77,7 +77,7 @@ QStringList holdWarnings(const JudgedHold& hold, const CardContext& context)
     QStringList warnings;
     if (rules::isTakenOver(lock) && !context.isOwn)
         warnings += CardWords::tr("An operator has taken this lock over with Lockscope.");
-    if (verdict.isPresumed)
+    if (verdict.isPresumed && !context.isOwn)
         warnings += CardWords::tr("The lock may have been acquired again with the same token since it was observed.");
     if (verdict.liveness != Liveness::Alive)
         warnings += ownerActivityText(lock, context.now);

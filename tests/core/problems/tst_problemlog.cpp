@@ -3,6 +3,7 @@
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
 #include "families/declared/familyfile.h"
+#include "locks/ownholds.h"
 #include "memory/incidenthistory.h"
 #include "problems/incidentfile.h"
 #include "problems/incidentstate.h"
@@ -10,6 +11,7 @@
 #include "support/replay/watchedsite.h"
 #include "support/steppedclock.h"
 
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace lockscope;
@@ -72,6 +74,7 @@ private Q_SLOTS:
     void theNextDiagnosisConfirmsARelease();
     void theHistoryAndTheWindowAgreeAfterADiagnosis_data();
     void theHistoryAndTheWindowAgreeAfterADiagnosis();
+    void anotherProcessDoesNotMakeAnOwnHoldAProblem();
     void departedWaitersEndNothing();
     void aDeclarationEndsTheWarning();
     void aServerThatAcceptsWritesHasRecovered();
@@ -375,6 +378,21 @@ void ProblemLogTest::theHistoryAndTheWindowAgreeAfterADiagnosis()
 
     const ProblemCounts expected = state == u"current" ? oneCurrent : ProblemCounts { .notSeenAgain = 1 };
     QCOMPARE(window.window().counts(), expected);
+}
+
+void ProblemLogTest::anotherProcessDoesNotMakeAnOwnHoldAProblem()
+{
+    const QByteArray token = "maria@laptop:4711:0badcafe0badcafe";
+    Site site({ "key=lock:billing ttl=1h token=" + token, "key=lock:billing ttl=1h retry=500ms start=-20s" });
+    QCOMPARE(replay::Replay(site.workload, true, site.files).diagnose(30s).counts(), oneCurrent);
+
+    noteOwnHold(token);
+    const auto forget = qScopeGuard([&token] { forgetOwnHold(token); });
+    Window window(site);
+    window.watchFor(5s);
+    QCOMPARE(window.window().counts(), ProblemCounts());
+    const QString noAuditLog = site.files->folder.filePath(u"audit.sqlite"_s);
+    QCOMPARE(diagnosedIncidents(site.files->events, noAuditLog, 0).value().size(), 0);
 }
 
 void ProblemLogTest::departedWaitersEndNothing()
