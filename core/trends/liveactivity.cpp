@@ -2,6 +2,7 @@
 #include "trends/liveactivity.h"
 
 #include "families/lockrole.h"
+#include "locks/ownholds.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
@@ -86,7 +87,10 @@ void LiveActivity::addEnding(const HoldChange& change)
     const bool isSeenWhole = held.isUnread || (held.fromMs == startMs && !held.isPartlyUnobserved());
     const qint64 endMs = isSeenWhole ? startMs + held.lengthMs() : std::max(change.atMs, startMs);
     --key.group->holders;
-    sums.addEnding(held);
+    // The time for which the operator has paused a job says nothing about the length of its holds.
+    const LockEvent& cause = change.cause;
+    sums.addEnding(
+        held, !isOwnHoldToken(cause.kind == LockEventKind::HolderChanged ? cause.previousToken : cause.token));
     sums.heldMs += endMs;
     if (--key.holders > 0)
         return;

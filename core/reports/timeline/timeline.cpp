@@ -24,8 +24,6 @@ constexpr qint64 longestRepetitionPauseMs = 3'600'000;
 /// An announcement follows its audit entry, and an audit entry precedes its trace, within this time.
 constexpr qint64 actionEchoMs = 30'000;
 constexpr qsizetype mostListedAnnouncements = 1000;
-/// A slowdown needs usual holds to end, which a lock that is no longer used lacks.
-constexpr qint64 longestSlowdownPauseMs = 60'000;
 
 QByteArray timelineIdOf(const QByteArray& kind, qint32 database, const QByteArray& subject)
 {
@@ -131,11 +129,25 @@ void addFindingEntries(QList<TimelineEntry>& entries, const TimelineSources& sou
     }
 }
 
+/// Whether a problem already says that the holds of the group outlasted their TTL throughout this period.
+bool hasShortLeaseEntry(const QList<TimelineEntry>& entries, const LockPlace& group, qint64 fromMs, qint64 untilMs)
+{
+    return std::ranges::any_of(entries, [&](const TimelineEntry& entry) {
+        const FindingSubject subject = entry.finding ? subjectOfFinding(*entry.finding) : FindingSubject();
+        const bool coversPeriod
+            = entry.atMs <= fromMs + problemGraceMs && (entry.isCurrent() || entry.endedMs >= untilMs - problemGraceMs);
+        return subject.kind == ProblemKind::LeaseTooShort && LockPlace(subject.database, subject.group) == group
+            && coversPeriod;
+    });
+}
+
 /// Whether a lead has become a problem, or only repeats how a problem ended.
 bool isLeadPartOfProblem(const NotedLead& lead, const QList<TimelineEntry>& entries)
 {
-    const bool isOneExpiry = lead.group.lead.cause == LeadCause::Expiries && lead.group.lead.count == 1;
-    if (lead.isListed && !isOneExpiry)
+    const bool isOfExpiries = lead.group.lead.cause == LeadCause::Expiries;
+    if (isOfExpiries && hasShortLeaseEntry(entries, { lead.group.database, lead.group.glob }, lead.atMs, lead.atMs))
+        return true;
+    if (lead.isListed && !(isOfExpiries && lead.group.lead.count == 1))
         return false;
 
     const qint64 lastMs = lead.isEvent ? lead.atMs : lead.listedUntilMs;
@@ -190,8 +202,10 @@ void addSlowdownEntries(QList<TimelineEntry>& entries, const TimelineSources& so
 
     for (const NotedSlowdown& noted : std::as_const(all)) {
         const Slowdown& slowdown = noted.slowdown;
-        const qint64 longestPauseMs = longestSlowdownPauseMs + 2 * slowdown.slowMs;
-        const bool isCurrent = slowdown.isOngoing && sources.nowMs - slowdown.untilMs <= longestPauseMs;
+        if (hasShortLeaseEntry(entries, noted.group.place, slowdown.fromMs, slowdown.untilMs))
+            continue;
+
+        const bool isCurrent = noted.isCurrentAt(sources.nowMs);
         entries.append({ .id = timelineIdOf("slowdown", noted.group.place.first, noted.group.place.second),
             .atMs = slowdown.fromMs,
             .endedMs = isCurrent ? 0 : slowdown.untilMs,

@@ -135,7 +135,9 @@ QStringList recentSlowdownSentences(QList<NotedSlowdown> slowdowns, qint64 nowMs
     const ActivityTable table;
     QStringList sentences;
     for (const NotedSlowdown& noted : std::as_const(slowdowns)) {
-        const ActivityRow row { .group = noted.group, .slowdown = noted.slowdown };
+        Slowdown slowdown = noted.slowdown;
+        slowdown.isOngoing = noted.isCurrentAt(nowMs);
+        const ActivityRow row { .group = noted.group, .slowdown = slowdown };
         if (!noted.isSpell && nowMs - noted.slowdown.untilMs <= threshold::mistakeLifetime.count())
             sentences += ActivityRowText(table, row).slowdownSentence();
     }
@@ -150,6 +152,13 @@ bool NotedSlowdown::overlaps(const NotedSlowdown& other) const
     const qint64 slackMs = isSpell != other.isSpell ? liveHoldsMs : 0;
     return group.place == other.group.place && slowdown.fromMs <= other.slowdown.untilMs + slackMs
         && other.slowdown.fromMs <= slowdown.untilMs + slackMs;
+}
+
+bool NotedSlowdown::isCurrentAt(qint64 nowMs) const
+{
+    // A slowdown needs usual holds to end, which a lock that is paused or no longer used lacks.
+    constexpr qint64 longestPauseMs = 60'000;
+    return slowdown.isOngoing && nowMs - slowdown.untilMs <= longestPauseMs + 2 * slowdown.slowMs;
 }
 
 void TimelineNotes::take(const LockDelta& delta, const EvidenceMoment& now)

@@ -35,6 +35,7 @@ struct NotedSlowdown {
     bool isSpell = false; ///< made from a SlowSpell, which does not know the share of slow holds
 
     [[nodiscard]] bool overlaps(const NotedSlowdown& other) const;
+    [[nodiscard]] bool isCurrentAt(qint64 nowMs) const;
 };
 
 /// The result of one diagnosis. A value; its texts can name clients, but no tokens.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/leadtext.h"
+#include "locks/ownholds.h"
 #include "memory/timelinepast.h"
 #include "reports/diagnosisreport.h"
 #include "reports/timeline/timelinetext.h"
@@ -8,6 +9,7 @@
 #include "trends/liveactivity.h"
 
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -205,6 +207,9 @@ private Q_SLOTS:
     void aStoppedJobStaysOneEntry();
     void onlyAChangeIsASlowdown();
     void aSlowdownEndsWithItsLastSlowHold();
+    void aDeadHolderIsDatedFromItsDeath();
+    void jobsThatOutlastTheirTtlAreOneEntry();
+    void aPauseDoesNotProlongASlowdown();
     void aSingleExpiryIsPast();
     void anEndedProblemKeepsItsProof();
     void tracesAreOneEntryAndAFailedActionSaysSo();
@@ -310,6 +315,53 @@ void TimelineTest::aSlowdownEndsWithItsLastSlowHold()
         const qint64 endedSecond = (entries.first().endedMs - shiftStartMs) / 1000;
         QVERIFY2(endedSecond >= 127 && endedSecond <= 134, QByteArray::number(endedSecond).constData());
     }
+}
+
+void TimelineTest::aDeadHolderIsDatedFromItsDeath()
+{
+    // The token names the holder's connection, so the watch sees that it closes.
+    for (const char* renewal : { " renew=10s", "" }) {
+        replay::Site site(
+            { "key=lock:render name=render-3 token=render-3:4121:% ttl=1h start=1s dies=200s" + QByteArray(renewal) });
+        TimelineWindow window(site);
+        window.watch.watchFor(6min);
+        const QString mismatch = happeningMismatch(window.lines(), { { u"Abandoned: .*lock:render"_s, 190, 215 } });
+        QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
+    }
+}
+
+void TimelineTest::jobsThatOutlastTheirTtlAreOneEntry()
+{
+    replay::Site site({ "key=lock:mail ttl=5s work=1s pause=2s retry=200ms count=2 start=1s until=100s",
+        "key=lock:mail ttl=5s work=8s pause=2s retry=200ms count=2 start=103s until=140s",
+        "key=lock:mail ttl=5s work=1s pause=2s retry=200ms count=2 start=150s" });
+    TimelineWindow window(site);
+    window.watch.watchFor(100s);
+    for (int minute = 0; minute < 6; ++minute) {
+        window.watch.watchFor(1min);
+        const QString mismatch = happeningMismatch(window.lines(), { { u"Lease too short: .*lock:mail"_s, 103, 110 } });
+        QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
+    }
+}
+
+void TimelineTest::aPauseDoesNotProlongASlowdown()
+{
+    const QByteArray token = "maria@laptop:4711:0badcafe0badcafe";
+    noteOwnHold(token);
+    const auto forget = qScopeGuard([&token] { forgetOwnHold(token); });
+    replay::Site site({ "key=lock:pay ttl=10s work=40ms pause=400ms retry=100ms count=2 start=10s",
+        "key=lock:pay ttl=10s work=2s pause=400ms retry=100ms start=70s until=128s",
+        "key=lock:pay ttl=1h work=110s retry=10ms start=131s token=" + token });
+    TimelineWindow window(site);
+    window.watch.watchFor(220s);
+    const Incident diagnosis { window.watch.window(), {}, {} };
+    const QString headline
+        = TimelineNotes(window.notes).addDiagnosis(diagnosis, window.nowMs(), window.nowMs()).headline;
+    QVERIFY2(headline.contains(u"lock:pay took") && !headline.contains(u" since "), qPrintable(headline));
+
+    window.watch.watchFor(2min);
+    const QString mismatch = happeningMismatch(window.lines(), { { uR"(Slowdown: .*\[(5. s|1 m 0. s)\])"_s, 68, 74 } });
+    QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
 }
 
 void TimelineTest::aSingleExpiryIsPast()
