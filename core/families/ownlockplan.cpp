@@ -254,6 +254,12 @@ Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const Attr
     if (const QString caution = stringCaution(registry, library, wish, evidence); !caution.isEmpty())
         cautions += caution;
 
+    // The user would only be asked to repeat what the list has shown.
+    const std::optional<SeenHold>& former = evidence.formerHold;
+    const bool wasRecognizedAsString = former && former->type == KeyType::String && former->family != FamilyId::None;
+    if (wish.canChoose && wasRecognizedAsString)
+        return OwnLockPlan { {}, cautions.join(QStringLiteral("; ")) };
+
     for (const FamilyId id : registry.ids()) {
         const char* doubt
             = evidence.served.test(size_t(id)) ? registry.family(id).ownLockRule(wish.key).servedDoubt : nullptr;

@@ -43,6 +43,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_deployment(deployment)
     , m_locks(locks)
     , m_start(start)
+    , m_listed(start.list ? new ListedLocks(*start.list, this) : nullptr)
     , m_key(new KeyField(deployment, this))
     , m_database(new QComboBox(this))
     , m_family(new QComboBox(this))
@@ -131,8 +132,8 @@ void AcquireDialog::buildForm(const Start& start)
     for (const QByteArrayList families = ownLockFamilies(); const QByteArray& family : families)
         m_family->addItem(
             family == "plain" ? tr("plain (redis-py and most other libraries)") : QString::fromLatin1(family), family);
-    if (const LockTableModel* list = start.list)
-        m_key->completeWith([list](const QByteArray& part) { return listedKeysContaining(*list, part); });
+    if (m_listed)
+        m_key->completeWith([this](const QByteArray& part) { return m_listed->keysContaining(part); });
 
     auto* form = new QFormLayout;
     form->addRow(tr("&Key:"), m_key);
@@ -240,8 +241,8 @@ void AcquireDialog::take(const QByteArray& key)
     const bool isSelectedDatabase = m_database->count() == 0 || request.place.database == m_start.database;
     if (key == m_start.key && isSelectedDatabase)
         request.formerHold = m_start.hold;
-    if (!request.formerHold && m_start.list)
-        request.formerHold = listedHoldOf(*m_start.list, key, request.place.database);
+    if (!request.formerHold && m_listed)
+        request.formerHold = m_listed->holdOf(key, request.place.database);
     request.isAttended = true;
     const OwnLockWish wish {
         .key = key, .family = request.family, .needsString = request.fence, .isRedlock = m_locks->masters() > 1
@@ -254,22 +255,7 @@ void AcquireDialog::take(const QByteArray& key)
     setBusy(true);
     m_locks->beginTaking();
     m_locks->sentActs().set(this, { key });
-    send(request);
-}
-
-void AcquireDialog::send(const AcquireRequest& request)
-{
-    onFinished(m_deployment->acquire(request), this, [this, request](const Result<AcquireGrant>& grant) {
-        // The list has answered this question. Choosing that library at once would skip the other checks of the key.
-        const FamilyId plain = FamilyRegistry::instance().byName("plain");
-        const bool isListedAsPlain
-            = request.family.isEmpty() && request.formerHold && request.formerHold->family == plain;
-        if (!grant && asksForLibrary(grant.error()) && isListedAsPlain && m_deployment && m_stop->isEnabled()) {
-            AcquireRequest chosen = request;
-            chosen.family = "plain";
-            return send(chosen);
-        }
-
+    onFinished(m_deployment->acquire(request), this, [this](const Result<AcquireGrant>& grant) {
         showAnswer(grant);
         m_locks->sentActs().set(this, {});
         m_locks->endTaking();

@@ -18,6 +18,7 @@ namespace lockscope {
 
 class DurationEdit;
 class KeyField;
+class ListedLocks;
 class LockTableModel;
 class MessageStrip;
 
@@ -52,7 +53,6 @@ private:
     [[nodiscard]] QWidget* buildReason();
     void acquire();
     void take(const QByteArray& key);
-    void send(const AcquireRequest& request);
     [[nodiscard]] LockLocation place() const;
     void stopWaiting();
     void giveBack(const Result<AcquireGrant>& grant);
@@ -67,6 +67,7 @@ private:
     QPointer<Deployment> m_deployment;
     HeldLocks* m_locks;
     const Start m_start;
+    const ListedLocks* m_listed; // null without a list
     bool m_busy = false;
     bool m_canWait = true; // false if a wait for the selected hold would be refused
     bool m_isAbandoned = false; // closed while waiting

@@ -4,18 +4,33 @@
 #include "families/model/seenhold.h"
 
 #include <QByteArrayList>
+#include <QHash>
+#include <QObject>
 
 #include <optional>
-
-// Looks up typed keys in a tab's list, whatever its filter shows. GUI thread.
+#include <utility>
 
 namespace lockscope {
 
 class LockTableModel;
 
-/// A few keys that contain `part`, sorted. Only the beginning of a very long list is searched.
-[[nodiscard]] QByteArrayList listedKeysContaining(const LockTableModel& model, const QByteArray& part);
-/// The current hold of the key, or the last one if its row is still shown. A negative `database` stands for any.
-[[nodiscard]] std::optional<SeenHold> listedHoldOf(const LockTableModel& model, const QByteArray& key, qint32 database);
+/// Looks up typed keys in a tab's list, whatever its filter shows. A busy lock is listed only now and then, so the
+/// object also remembers the holds that have come and gone during its life. GUI thread.
+class ListedLocks final : public QObject {
+public:
+    /// `model` outlives the object.
+    ListedLocks(const LockTableModel& model, QObject* parent);
+
+    /// A few keys that contain `part`, sorted. Only the beginning of a very long list is searched.
+    [[nodiscard]] QByteArrayList keysContaining(const QByteArray& part) const;
+    /// The current hold of the key, or else the last one that was listed. A negative `database` stands for any.
+    [[nodiscard]] std::optional<SeenHold> holdOf(const QByteArray& key, qint32 database) const;
+
+private:
+    void rememberHolds();
+
+    const LockTableModel& m_model;
+    QHash<std::pair<qint32, QByteArray>, SeenHold> m_earlier; // by database and key
+};
 
 } // namespace lockscope

@@ -35,7 +35,7 @@ private Q_SLOTS:
     void theDatabaseIsChosen();
     void theFormatIsChosen();
     void asksForTheLibrary();
-    void aLockListedAsPlainNeedsNoChoice();
+    void aLockListedAsAStringNeedsNoChoice();
     void staysOpenWithAWarning();
     void showsWhyNot();
     void takesAFencingToken();
@@ -157,26 +157,22 @@ void AcquireDialogTest::asksForTheLibrary()
     keepPicture(*m_dialog, QStringLiteral("acquire-library"));
 }
 
-void AcquireDialogTest::aLockListedAsPlainNeedsNoChoice()
+void AcquireDialogTest::aLockListedAsAStringNeedsNoChoice()
 {
     const FamilyRegistry& registry = FamilyRegistry::instance();
     OwnLockEvidence evidence;
     evidence.served.set(size_t(registry.byName("redisson")));
-    m_fake->setAcquireError(planOwnLock(registry, { .key = "lock:a", .canChoose = true }, evidence).error());
-    delete m_dialog;
-    const SeenHold listed { .family = registry.byName("plain"), .token = "token-a" };
-    m_dialog = new AcquireDialog(m_fake.get(), m_locks.get(), { .key = "lock:a", .hold = listed });
-    m_dialog->show();
+    const auto planAfterHoldOf = [&](const char* family) {
+        evidence.formerHold = SeenHold { .family = registry.byName(family), .token = "token-a" };
+        return planOwnLock(registry, { .key = "lock:a", .canChoose = true }, evidence);
+    };
 
-    m_fake->holdAnswers();
-    buttonIn(*m_dialog, QStringLiteral("Acquire"))->click();
-    QTRY_COMPARE(m_fake->acquires().size(), 1);
-    m_fake->setAcquireError({});
-    m_fake->answerHeld();
-
-    QTRY_COMPARE(m_locks->heldCount(), 1);
-    QCOMPARE(m_fake->acquires().constFirst().family, QByteArray());
-    QCOMPARE(m_fake->acquires().constLast().family, QByteArray("plain"));
+    for (const char* family : { "plain", "redis-py" }) {
+        const Result<OwnLockPlan> plan = planAfterHoldOf(family);
+        QVERIFY2(plan && !plan->format && plan->caution.isEmpty(), family);
+    }
+    const Result<OwnLockPlan> guessed = planAfterHoldOf("");
+    QVERIFY(!guessed && asksForLibrary(guessed.error()));
 }
 
 void AcquireDialogTest::whatIsShownCanBeTyped_data()

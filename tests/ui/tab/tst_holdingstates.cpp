@@ -5,6 +5,7 @@
 #include "operations/durationedit.h"
 #include "operations/heldlocks.h"
 #include "operations/heldlocksquestion.h"
+#include "operations/listedlocks.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
@@ -30,6 +31,7 @@ private Q_SLOTS:
     void dialogs_data();
     void dialogs();
     void cleanupTestCase() { applyTheme(ThemeMode::Light); }
+    void acquireRemembersALockThatHasComeAndGone();
     void acquireKnowsTheListedLocks();
 };
 
@@ -176,6 +178,34 @@ void HoldingStatesTest::dialogs()
                 + themeModeName(mode));
         fixture.fake->answerHeld();
     }
+}
+
+void HoldingStatesTest::acquireRemembersALockThatHasComeAndGone()
+{
+    WindowFixture fixture(FakeDeployment::Options {});
+    const auto isListed
+        = [&fixture] { return !ListedLocks(*fixture.window.model(), nullptr).keysContaining("inventory").isEmpty(); };
+    QVERIFY(fixture.settle());
+    fixture.action(ActionId::Acquire)->trigger();
+
+    fixture.fake->put("lock:inventory", "their-token", 60s);
+    const FamilyId family = fixture.fake->lock("lock:inventory")->family;
+    QTRY_VERIFY(isListed());
+    fixture.fake->remove("lock:inventory");
+    QTRY_VERIFY_WITH_TIMEOUT(!isListed(), 30'000);
+
+    auto* dialog = fixture.window.findChild<AcquireDialog*>();
+    auto* key = dialog->findChild<QLineEdit*>();
+    key->clear();
+    QTest::keyClicks(key, QStringLiteral("invent"));
+    QCOMPARE(key->completer()->model()->index(0, 0).data().toString(), QStringLiteral("lock:inventory"));
+    key->completer()->popup()->hide();
+    key->setText(QStringLiteral("lock:inventory"));
+    buttonIn(*dialog, QStringLiteral("Acquire"))->click();
+
+    QTRY_COMPARE(fixture.fake->acquires().size(), 1);
+    const std::optional<SeenHold> former = fixture.fake->acquires().constFirst().formerHold;
+    QVERIFY(former && former->family == family);
 }
 
 void HoldingStatesTest::acquireKnowsTheListedLocks()
