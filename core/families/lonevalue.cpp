@@ -16,7 +16,7 @@ namespace {
 bool hasLabeledProcessId(const QByteArray& value)
 {
     static const QRegularExpression label(
-        QStringLiteral(R"((?:^|[\s,;:|(\[])pid[=: ] ?\d{1,7}\b)"), QRegularExpression::CaseInsensitiveOption);
+        QStringLiteral(R"((?:^|[\s,;:|(\[])pid[-_=: ] ?\d{1,7}\b)"), QRegularExpression::CaseInsensitiveOption);
     return value.toLower().contains("pid") && QString::fromLatin1(value).contains(label);
 }
 

@@ -97,8 +97,9 @@ void KeyClassifierTest::aLoneTokenIsPossibleUnderAnyName()
     QVERIFY(!keys.read("compute_online_users", -1, "web-3:8412"));
     QVERIFY(!keys.read("access:rebuild", -1, "host=web-3 pid=4242"));
     QVERIFY(!keys.read("cache:warm", -1, "web-3 (pid 4242)"));
+    QVERIFY(!keys.read("mail:flush", -1, "pid-4242"));
     QVERIFY(!keys.read("config:banner", -1, "https://shop.example/item?pid=4242"));
-    QCOMPARE(keys.classifier.possibleCount(), quint64(7));
+    QCOMPARE(keys.classifier.possibleCount(), quint64(8));
 
     // Only its name selects such a key for a release.
     ScannedKeys listed({ .possible = true });
