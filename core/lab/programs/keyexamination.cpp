@@ -132,16 +132,15 @@ bool KeyExamination::writesBackAfterRelease() const
 {
     QSet<ProgramKey> read;
     for (const ProgramStep& step : m_hold.steps) {
-        const ProgramKey key { step.database, step.keys.value(0) };
         if (step.hasWritten())
-            read.remove(key);
+            read.remove(step.keys.value(0));
         else if (!step.keys.isEmpty() && !step.hasWriteCommand && !step.mayCompare && !step.names(m_key))
-            read.insert(key);
+            read.insert(step.keys.first());
     }
 
     for (const ProgramSteps later = m_context.second.between(m_hold.releasedAt()).steps;
          const ProgramStep& step : later) {
-        const auto isRead = [&](const QByteArray& name) { return read.contains(ProgramKey { step.database, name }); };
+        const auto isRead = [&read](const ProgramKey& key) { return read.contains(key); };
         if (step.isConditional && step.hasWritten())
             break; // it may take another lock
         if (step.hasWritten() && std::ranges::any_of(step.keys, isRead) && !m_exclusion.rival().find(step.shape))

@@ -30,7 +30,7 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
     while (co_await rival.next()) {
         const QList<SnapshotKey> due = placements.take(rival.step().shape);
         for (const SnapshotKey& held : due) {
-            hasMetLock = hasMetLock || !isBrokerMutex(ProgramKey { held.database, held.name });
+            hasMetLock = hasMetLock || !isBrokerMutex(programKeyOf(held));
             co_await m_context.sandbox.restore(held);
         }
 
@@ -125,7 +125,7 @@ bool KeyExclusion::resetsDataOfHolder() const
     const ProgramTrace refused = m_rival.between(m_refusal->attempt.sentAt());
     return std::ranges::any_of(m_hold.steps, [&](const ProgramStep& reset) {
         const auto continues = [&reset](const ProgramStep& write) {
-            return write.sentAt() > reset.sentAt() && write.names(ProgramKey { reset.database, reset.keys.value(0) });
+            return write.sentAt() > reset.sentAt() && write.names(reset.keys.value(0));
         };
         const bool resets = reset.isPlainSet() || (!reset.mayDelete.isEmpty() && !reset.mayCompare);
         return resets && std::ranges::any_of(m_refusal->work, continues) && refused.find(reset.shape);
@@ -139,7 +139,7 @@ Task<> KeyExclusion::checkWakeUp()
         m_context.second.steps, [this](const ProgramStep& step) { return step.sentAt() >= m_hold.releasedAt(); });
     Placements wakeUps;
     for (const ProgramStep& wait : std::as_const(m_rival.steps)) {
-        const ProgramKey key { wait.database, wait.keys.value(0) };
+        const ProgramKey key = wait.keys.value(0);
         if (!wait.isBlocking() || m_hold.shapesOfRun.contains(wait.shape) || key == m_key)
             continue;
 
@@ -234,7 +234,7 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     ProgramTrace trace = m_rival;
     if (m_context.createdKeys.size() > 1) {
         Placements placements;
-        const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys);
+        const ProgramKeys keys = m_context.createdKeys.mid(0, mostComparedKeys);
         for (const ProgramKey& key : keys) {
             const ProgramHold other = ProgramHold::of(m_context.first, key);
             if (key != m_key && !isProgramCounter(m_context.first, key))

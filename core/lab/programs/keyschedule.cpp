@@ -87,8 +87,7 @@ SchedulePositions KeySchedule::besideLongerLocks(SchedulePositions writes) const
     writes.removeIf([this](const SchedulePosition& write) {
         const SnapshotKey* const held = write.step().stateBefore(m_key);
         const auto outlives = [&](const SnapshotKey& other) {
-            return other.ttlMs > held->ttlMs * 3 / 2
-                && m_context.createdKeys.contains(ProgramKey { other.database, other.name });
+            return other.ttlMs > held->ttlMs * 3 / 2 && m_context.createdKeys.contains(programKeyOf(other));
         };
         return !write.isRequired || write.role == CommandRole::Attempt || !held || held->ttlMs < 0
             || std::ranges::none_of(write.step().before.keys, outlives);

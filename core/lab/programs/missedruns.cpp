@@ -9,7 +9,7 @@
 
 namespace lockscope {
 
-QSet<QByteArray> groupsOfProgramKeys(const QList<ProgramKey>& keys)
+QSet<QByteArray> groupsOfProgramKeys(const ProgramKeys& keys)
 {
     return mapTo<QSet<QByteArray>>(keys, [](const ProgramKey& key) { return groupPatternOf(key.name); });
 }
@@ -46,27 +46,23 @@ Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSch
         key.m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
 }
 
-QList<ProgramKey> missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, QList<ProgramKey> keys)
+ProgramKeys missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, ProgramKeys keys)
 {
     const QSet<QByteArray> repeated = groupsOfProgramKeys(second.acquiredKeys());
     keys.removeIf([&repeated](const ProgramKey& key) { return repeated.contains(groupPatternOf(key.name)); });
 
     // An ID of letters does not form a group, so a new key from the same command counts as this run's own.
     const QSet<QByteArray> usual = groupsOfProgramKeys(first.acquiredKeys());
-    QSet<QByteArray> commandsOfNewKeys;
-    for (const ProgramStep& step : second.steps) {
-        const auto isNew = [&](const QByteArray& name) {
-            return step.acquires({ step.database, name }) && !usual.contains(groupPatternOf(name));
-        };
-        if (std::ranges::any_of(step.keys, isNew))
-            commandsOfNewKeys.insert(isScriptCall(step.name()) ? QByteArray() : step.name());
-    }
+    const auto isNew = [&usual](const ProgramKey& key) { return !usual.contains(groupPatternOf(key.name)); };
+    const auto commandOf
+        = [](const ProgramStep& step) { return isScriptCall(step.name()) ? QByteArray() : step.name(); };
+    const auto takesNewKey = [&](const ProgramStep& step) { return std::ranges::any_of(step.acquiredKeys(), isNew); };
+    const auto commandsOfNewKeys = mapTo<QSet<QByteArray>>(itemsWhere(second.steps, takesNewKey), commandOf);
 
     keys = keys.mid(0, mostComparedKeys);
     keys.removeIf([&](const ProgramKey& key) {
         const ProgramHold hold = ProgramHold::of(first, key);
-        const QByteArray& command = hold.acquisition.name();
-        return !hold.mayBeLock() || commandsOfNewKeys.contains(isScriptCall(command) ? QByteArray() : command);
+        return !hold.mayBeLock() || commandsOfNewKeys.contains(commandOf(hold.acquisition));
     });
     return keys;
 }

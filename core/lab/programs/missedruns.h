@@ -24,9 +24,8 @@ using MissableSchedule = std::function<Task<QString>()>;
 /// there is one try, and the check is only skipped. `key` outlives the task.
 Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSchedule schedule, bool isRequired = true);
 
-[[nodiscard]] QSet<QByteArray> groupsOfProgramKeys(const QList<ProgramKey>& keys);
+[[nodiscard]] QSet<QByteArray> groupsOfProgramKeys(const ProgramKeys& keys);
 /// The possible locks of `first` for which `second` has neither the same key nor a key of its own.
-[[nodiscard]] QList<ProgramKey> missedKeysOf(
-    const ProgramTrace& second, const ProgramTrace& first, QList<ProgramKey> keys);
+[[nodiscard]] ProgramKeys missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, ProgramKeys keys);
 
 } // namespace lockscope

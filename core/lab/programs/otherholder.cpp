@@ -87,7 +87,7 @@ QHash<ProgramKey, SnapshotKey> keysWrittenWithLock(const ProgramHold& hold)
     const ProgramSteps steps = hold.earlier + ProgramSteps { hold.acquisition } + hold.steps;
     for (const ProgramStep& step : steps) {
         for (const SnapshotKey& state : step.after.keys) {
-            const ProgramKey key { state.database, state.name };
+            const ProgramKey key = programKeyOf(state);
             const bool isOtherLock = step.isConditional && step.acquires(key) && !step.names(hold.key);
             const bool isInTime = step.sentAt() < hold.releasedAt() && !written.contains(key);
             if (key != hold.key && step.hasWritten() && isInTime && !isOtherLock && !state.dump.isEmpty())
@@ -104,7 +104,7 @@ bool OtherHolder::learnCompanions(const ProgramTrace& refused)
     const ProgramSteps steps = ProgramSteps { m_hold.acquisition } + m_hold.steps;
     const QHash<ProgramKey, SnapshotKey> written = keysWrittenWithLock(m_hold);
     for (const SnapshotKey& state : written) {
-        const ProgramKey key { state.database, state.name };
+        const ProgramKey key = programKeyOf(state);
         const bool isHeartbeat
             = state.ttlMs >= 0 && key.name.contains(m_lock.parts.first()) && m_hold.token().dump != m_twin.token().dump;
         const bool isSignOfLife = (isHeartbeat || mayHoldTime(state)) && readsKeyOfHolder(refused, key);
@@ -154,10 +154,9 @@ bool OtherHolder::isNamedAfterHost() const
 
 Task<> OtherHolder::write(SnapshotKey key, ProgramSandbox::ValueChange change)
 {
-    const ProgramKey name { key.database, key.name };
-    m_context.placedKeys.insert(name);
+    m_context.placedKeys.insert(programKeyOf(key));
     co_await m_context.sandbox.restore(key);
-    co_await m_context.sandbox.changeValues(name, change);
+    co_await m_context.sandbox.changeValues(programKeyOf(key), change);
 }
 
 Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual)
@@ -180,7 +179,7 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
     for (const SnapshotKey& original : std::as_const(m_companions)) {
         SnapshotKey companion = original;
         const QByteArray& token = m_lock.parts.constFirst();
-        const ProgramKey key { companion.database, companion.name };
+        const ProgramKey key = programKeyOf(companion);
         const bool isSignOfLife = m_signsOfLife.contains(key);
         const bool isCounter = companion.parts.value(0).toLongLong() > 0 && !mayHoldTime(companion);
         if (isSignOfLife && !mayHoldTime(companion))

@@ -40,7 +40,7 @@ private:
 
     const SnapshotKey m_lock;
     QList<SnapshotKey> m_companions;
-    QList<ProgramKey> m_signsOfLife; ///< the companions that a refused run reads, and that can go stale
+    ProgramKeys m_signsOfLife; ///< the companions that a refused run reads, and that can go stale
 };
 
 } // namespace lockscope

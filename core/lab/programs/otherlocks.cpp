@@ -26,28 +26,11 @@ bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramK
     });
 }
 
-std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
-{
-    QSet<ProgramKey> incremented;
-    for (const ProgramStep& step : trace.steps) {
-        for (const auto& command : step.commands) {
-            const QByteArray& name = command->words.constFirst();
-            ProgramKey key { step.database, command->words.value(1) };
-            const bool undoes = name.startsWith("DECR") || name == "DEL" || name == "UNLINK";
-            if (undoes && incremented.contains(key))
-                return key;
-            if (name.startsWith("INCR"))
-                incremented.insert(key);
-        }
-    }
-    return std::nullopt;
-}
-
 /// Whether the run deletes the key after `write`, or prints its work while the key has a TTL.
 bool isUsedLikeLock(const ProgramTrace& trace, const ProgramStep& write, const ProgramKey& key)
 {
     const ProgramTrace later = trace.between(write.sentAt());
-    const auto deletes = [&](const ProgramStep& step) { return step.names(key) && step.mayDelete.contains(key.name); };
+    const auto deletes = [&](const ProgramStep& step) { return step.mayDelete.contains(key); };
     const auto setsTtl = [](const QByteArray& word) {
         const QByteArray option = word.toUpper();
         return option == "EX" || option == "PX" || option.endsWith("SETEX");
@@ -93,29 +76,31 @@ bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, cons
     return storesToken || isGivenBackAfter(trace, step.sentAt(), key);
 }
 
-bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual)
+bool acquiresNewLock(const ProgramTrace& trace, const ProgramKeys& usual)
 {
     return std::ranges::any_of(trace.steps, [&](const ProgramStep& step) {
-        return step.isConditional && std::ranges::any_of(step.keys, [&](const QByteArray& name) {
-            const ProgramKey key { step.database, name };
-            return step.acquires(key) && !usual.contains(key) && isAcquiredLikeLock(trace, step, key);
-        });
+        const auto isNew
+            = [&](const ProgramKey& key) { return !usual.contains(key) && isAcquiredLikeLock(trace, step, key); };
+        return step.isConditional && std::ranges::any_of(step.acquiredKeys(), isNew);
     });
 }
 
 std::optional<UnseenLock> findUnseenLock(const ProgramTrace& trace)
 {
-    if (const std::optional<ProgramKey> counter = findCountingLock(trace))
-        return UnseenLock { UnseenLock::Kind::Counter, *counter };
-
-    const QList<ProgramKey> visible = trace.acquiredKeys();
+    const ProgramKeys visible = trace.acquiredKeys();
     QSet<ProgramKey> known(visible.begin(), visible.end());
     QSet<ProgramKey> read;
+    QSet<ProgramKey> incremented;
     QList<UnseenLock> found;
     for (const ProgramStep& step : trace.steps) {
         for (const auto& command : step.commands) {
             const QByteArray& name = command->words.constFirst();
             const ProgramKey key { step.database, possibleKeys(command->words).value(0) };
+            if ((name.startsWith("DECR") || name == "DEL" || name == "UNLINK") && incremented.contains(key))
+                return UnseenLock { UnseenLock::Kind::Counter, key };
+            if (name.startsWith("INCR"))
+                incremented.insert(key);
+
             const bool isHash = (name == "HSET" || name == "HMSET") && read.contains(key);
             const bool isSet = (name == "SET" || name.endsWith("SETEX")) && !step.isConditional && !step.mayCompare;
             if (!step.hasWritten())

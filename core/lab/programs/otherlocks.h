@@ -14,7 +14,7 @@ namespace lockscope {
 /// transaction can also keep a rate limit, so it must store its own token, or the run must give the key back.
 [[nodiscard]] bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key);
 /// Whether the run acquired a key like a lock that is none of the `usual` ones.
-[[nodiscard]] bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual);
+[[nodiscard]] bool acquiresNewLock(const ProgramTrace& trace, const ProgramKeys& usual);
 
 /// A key that a run may use as its lock, in a way that the lab cannot test. A value.
 struct UnseenLock {

@@ -2,6 +2,7 @@
 #include "lab/programs/programadvice.h"
 
 #include "base/lookup.h"
+#include "base/projection.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
@@ -66,12 +67,11 @@ const ProgramStep* findVainAttempt(const ProgramTrace& trace)
     QSet<ProgramKey> written;
     for (const ProgramStep& step : trace.steps) {
         if (!step.isConditional && step.hasWritten() && !step.mayRenew.isEmpty())
-            written.insert({ step.database, step.mayRenew.first() });
+            written.insert(step.mayRenew.first());
     }
 
-    return findWhere(trace.steps, [&written](const ProgramStep& step) {
-        return isVainAttempt(step) && !written.contains({ step.database, step.keys.first() });
-    });
+    return findWhere(
+        trace.steps, [&](const auto& step) { return isVainAttempt(step) && !written.contains(step.keys[0]); });
 }
 
 /// The source of a script that the run has loaded, or else `word` itself.
@@ -103,7 +103,7 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
             const QString word = QString::fromUtf8(words[i]);
             if (i == 1 && isScriptCall(words.first()))
                 parts += u'"' + secrets.shown(QString::fromUtf8(scriptSourceIn(trace, words[i]).simplified())) + u'"';
-            else if (i == 0 || step.keys.contains(words[i]) || word.contains(harmless))
+            else if (i == 0 || step.isKey(words[i]) || word.contains(harmless))
                 parts += programKeyText(secrets.masked(word).toUtf8());
             else
                 parts += QStringLiteral("<value>");
@@ -140,7 +140,7 @@ QString missingLockText(const ProgramTrace& trace)
     if (attempt)
         return StressText::tr(
             "The program never acquires %1, even on an empty server. Check its command and the reply.")
-            .arg(programKeyText(attempt->keys.first()));
+            .arg(programKeyText(attempt->keys.first().name));
     return StressText::tr(
         "The private server received commands, but the program acquired no lock there, so it was not run again.");
 }
@@ -202,26 +202,15 @@ QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config)
 
 QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets)
 {
-    QList<const ProgramStep*> chosen;
-    QSet<QByteArray> shapes;
-    const auto choose = [&](const auto& isWanted) {
-        std::for_each(trace.steps.crbegin(), trace.steps.crend(), [&](const ProgramStep& step) {
-            if (chosen.size() < lastCommandsShown && isWanted(step) && !shapes.contains(step.shape)) {
-                shapes.insert(step.shape);
-                chosen.append(&step);
-            }
-        });
-    };
-    choose(isVainAttempt);
-    choose([](const ProgramStep& step) { return !step.keys.isEmpty(); });
+    const ProgramSteps newestFirst(trace.steps.crbegin(), trace.steps.crend());
+    ProgramSteps chosen = itemsWhere(newestFirst, isVainAttempt)
+        + itemsWhere(newestFirst, [](const ProgramStep& step) { return !step.keys.isEmpty(); });
     if (chosen.isEmpty())
-        choose([](const ProgramStep& step) { return step.name() != "CLIENT"; });
-    std::sort(chosen.begin(), chosen.end());
+        chosen = itemsWhere(newestFirst, [](const ProgramStep& step) { return step.name() != "CLIENT"; });
 
-    QStringList texts;
-    for (const ProgramStep* step : std::as_const(chosen))
-        texts += stepWithReplyText(*step, trace, secrets);
-    return texts;
+    chosen = firstOfEach(chosen, &ProgramStep::shape).mid(0, lastCommandsShown);
+    std::ranges::sort(chosen, {}, &ProgramStep::sentAt);
+    return mapTo<QStringList>(chosen, [&](const ProgramStep& step) { return stepWithReplyText(step, trace, secrets); });
 }
 
 QString shortenedHoldText(

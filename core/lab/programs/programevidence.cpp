@@ -25,11 +25,16 @@ using StepsByShape = QHash<QByteArray, const ProgramStep*>;
 StepsByShape stepsByShape(const ProgramSteps& steps)
 {
     StepsByShape found;
-    for (const ProgramStep& step : steps) {
-        if (!found.contains(step.shape))
-            found.insert(step.shape, &step);
-    }
+    std::for_each(steps.crbegin(), steps.crend(), [&found](const ProgramStep& step) { found[step.shape] = &step; });
     return found;
+}
+
+/// The first of `writes` of each shape that `twin` sends too.
+ProgramSteps usualWritesAmong(const ProgramSteps& writes, const ProgramHold& twin)
+{
+    const StepsByShape twins = stepsByShape(twin.steps);
+    return itemsWhere(
+        firstOfEach(writes, &ProgramStep::shape), [&](const auto& step) { return twins.contains(step.shape); });
 }
 
 QString lockValueText(const SnapshotKey& key) { return QString::fromLatin1(key.parts.join(' ').append(key.numbers)); }
@@ -59,14 +64,13 @@ bool hasSameArguments(const QByteArrayList& words, const QByteArrayList& first, 
 bool isWriteOfLockHolder(const ProgramStep& step, const ProgramKey& key)
 {
     const bool needsOwnKey = step.words().contains("XX") || step.words().contains("xx");
-    return step.releases(key) || step.releasesInVain(key) || (step.shortens(key) && needsOwnKey)
+    return step.deletes(key) || (step.shortens(key) && needsOwnKey)
         || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
 }
 
 bool takesOrFreesLock(const ProgramStep& step)
 {
-    const ProgramKey key { step.database, step.keys.value(0) };
-    return step.isConditional && (step.acquires(key) || step.releases(key));
+    return step.isConditional && (step.acquires(step.keys.value(0)) || step.releases(step.keys.value(0)));
 }
 
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
@@ -93,13 +97,12 @@ void findSkippedWrites(
             sent.insert(step.shape);
     }
 
-    StepsByShape unseen = stepsByShape(twin.steps);
-    for (const ProgramStep& step : hold.steps) {
+    const auto counts = [&key = hold.key](const ProgramStep& step) {
+        return step.names(key) ? isWriteOfLockHolder(step, key) : step.hasWritten();
+    };
+    for (const ProgramSteps writes = usualWritesAmong(itemsWhere(hold.steps, counts), twin);
+         const ProgramStep& step : writes) {
         const bool isOwn = step.names(hold.key);
-        const bool counts = isOwn ? isWriteOfLockHolder(step, hold.key) : step.hasWritten();
-        if (!counts || !unseen.remove(step.shape))
-            continue;
-
         const auto needed = timeToProveSkipping(step.sentAt() - hold.acquisition.sentAt());
         const bool hadTime = trace.hasFinished() || refusal.hasWaited || refusal.hasRetried
             || trace.endedAt - refusal.attempt.sentAt() > needed;
@@ -184,27 +187,18 @@ bool isReleasedByUniqueToken(const ProgramHold& hold, const ProgramHold& twin)
         const QByteArray token = hold.token().type == "zset" ? part.left(part.lastIndexOf(' ')) : part;
         const auto isShared
             = [&](const QByteArray& other) { return other == part || other.startsWith(QByteArray(token + ' ')); };
-        return words.contains(token) && !release.keys.contains(token)
-            && std::ranges::none_of(twin.token().parts, isShared);
+        return words.contains(token) && !release.isKey(token) && std::ranges::none_of(twin.token().parts, isShared);
     };
     const bool compares = isScriptCall(release.name()) || (release.mayCompare && release.name().startsWith("DEL"));
     return compares && std::ranges::any_of(hold.token().parts, isToken);
 }
 
-QList<ProgramKey> keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
+ProgramKeys keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
 {
-    QList<ProgramKey> created;
-    QSet<ProgramKey> known;
-    for (const ProgramStep& step : steps) {
-        for (const QByteArray& name : step.keys) {
-            const ProgramKey key { step.database, name };
-            if (step.isConditional == isConditional && step.acquires(key) && !known.contains(key)) {
-                known.insert(key);
-                created.append(key);
-            }
-        }
-    }
-    return created;
+    ProgramKeys created;
+    for (const ProgramStep& step : steps)
+        created += step.isConditional == isConditional ? step.acquiredKeys() : ProgramKeys();
+    return firstOfEach(created, std::identity());
 }
 
 /// Printed work decides if there is any. A note about the holder, in a key that is named after the lock, is not work.
@@ -216,7 +210,8 @@ bool followsWorkOfHold(const ProgramTrace& trace, const ProgramHold& hold, const
         return printed->at <= step.sentAt();
 
     const auto isWork = [&](const ProgramStep& other) {
-        return other.sentAt() < step.sentAt() && other.hasWritten() && !other.keys.value(0).startsWith(hold.key.name);
+        return other.sentAt() < step.sentAt() && other.hasWritten()
+            && !other.keys.value(0).name.startsWith(hold.key.name);
     };
     return (!lines.isEmpty() && lines.first().at <= step.sentAt()) || std::ranges::any_of(held.steps, isWork);
 }
@@ -338,11 +333,11 @@ QSet<QString> ProgramTrace::activityBeside(const ProgramKey& key) const
     return activity;
 }
 
-QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
+ProgramKeys ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
 
-QList<ProgramKey> ProgramTrace::readThenSetKeys() const
+ProgramKeys ProgramTrace::readThenSetKeys() const
 {
-    const QList<ProgramKey> created = createdKeys();
+    const ProgramKeys created = createdKeys();
     return itemsWhere(keysAcquiredIn(steps, false), [&](const ProgramKey& key) { return !created.contains(key); });
 }
 
@@ -352,8 +347,7 @@ QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
     QHash<ProgramKey, SteadyTime> releases;
     QSet<ProgramKey> acquired;
     for (const ProgramStep& step : steps) {
-        for (const QByteArray& name : step.keys) {
-            const ProgramKey key { step.database, name };
+        for (const ProgramKey& key : step.keys) {
             const bool deletes = step.releases(key) || (acquired.contains(key) && step.releasesInVain(key));
             if (step.acquires(key))
                 acquired.insert(key);
@@ -378,7 +372,7 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     hold.shapesOfRun = mapTo<QSet<QByteArray>>(trace.steps, &ProgramStep::shape);
 
     const auto end = trace.steps.end();
-    const auto deletes = [&key](const ProgramStep& step) { return step.releases(key) || step.releasesInVain(key); };
+    const auto deletes = [&key](const ProgramStep& step) { return step.deletes(key); };
     const auto expiry = std::find_if(first + 1, end, [&key](const ProgramStep& step) { return step.misses(key); });
     const auto deletion = std::find_if(first + 1, end, deletes);
     if (deletion >= expiry) {
@@ -468,13 +462,8 @@ SteadyTime::duration ProgramHold::activeTime(const ProgramHold& twin) const
     if (isReleased())
         return releasedAt() - acquisition.sentAt();
 
-    SteadyTime last = acquisition.sentAt();
-    StepsByShape unseen = stepsByShape(twin.steps);
-    for (const ProgramStep& step : steps) {
-        if (step.hasWritten() && unseen.remove(step.shape))
-            last = step.sentAt();
-    }
-    return last - acquisition.sentAt();
+    const ProgramSteps writes = usualWritesAmong(itemsWhere(steps, &ProgramStep::hasWritten), twin);
+    return writes.value(writes.size() - 1, acquisition).sentAt() - acquisition.sentAt();
 }
 
 QByteArray ProgramHold::attemptShape() const
@@ -510,7 +499,7 @@ QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramK
 {
     const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
     const ProgramHold hold = ProgramHold::of(trace, key);
-    const QList<ProgramKey> keys = itemsWhere(trace.createdKeys(), [&](const ProgramKey& other) {
+    const ProgramKeys keys = itemsWhere(trace.createdKeys(), [&](const ProgramKey& other) {
         return other != key && releases.value(other, SteadyTime::min()) >= hold.acquisition.sentAt();
     });
 

@@ -8,8 +8,6 @@
 #include <QDateTime>
 #include <QMap>
 
-#include <functional>
-
 namespace lockscope {
 
 // What the recorded steps of a program's runs prove. No I/O. Where the steps allow two explanations, each function
@@ -18,12 +16,6 @@ namespace lockscope {
 using ProgramSteps = QList<ProgramStep>;
 /// The last step of each kind, by its verb and its options.
 using ProgramWrites = QMap<QByteArray, ProgramStep>;
-
-template <typename Item, typename Predicate> [[nodiscard]] QList<Item> itemsWhere(QList<Item> items, Predicate isWanted)
-{
-    items.removeIf([&isWanted](const Item& item) { return !std::invoke(isWanted, item); });
-    return items;
-}
 
 /// A lease that outlasts every run that waits for it.
 inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
@@ -74,10 +66,10 @@ struct ProgramTrace {
     /// What the run did apart from locking: the wordings of its lines, and the shapes of its writes to other keys.
     [[nodiscard]] QSet<QString> activityBeside(const ProgramKey& key) const;
     /// The keys that conditional writes have created, in order.
-    [[nodiscard]] QList<ProgramKey> createdKeys() const;
+    [[nodiscard]] ProgramKeys createdKeys() const;
     /// The other keys that were read, and then created by a plain SET, in order.
-    [[nodiscard]] QList<ProgramKey> readThenSetKeys() const;
-    [[nodiscard]] QList<ProgramKey> acquiredKeys() const { return createdKeys() + readThenSetKeys(); }
+    [[nodiscard]] ProgramKeys readThenSetKeys() const;
+    [[nodiscard]] ProgramKeys acquiredKeys() const { return createdKeys() + readThenSetKeys(); }
     /// When each key was first deleted, or had its TTL shortened. A deletion after the expiry counts too.
     [[nodiscard]] QHash<ProgramKey, SteadyTime> firstReleases() const;
     [[nodiscard]] bool hasFinished() const { return exitCode || isAnswered; }

@@ -83,7 +83,7 @@ void ProgramPace::noteQueue(const ProgramStep& step)
     if (step.name().contains("POP") || (m_queue && m_triggerEnd && step.names(*m_queue)))
         m_hasFetched = true;
     else if (step.name().endsWith("PUSH") && isTriggerRunning() && !m_hasEffect)
-        m_queue = ProgramKey { step.database, step.keys.value(0) };
+        m_queue = step.keys.value(0);
 }
 
 void ProgramPace::noteEffect() { m_hasEffect = m_hasEffect || m_triggerEnd != TriggerEnd::Unreachable; }

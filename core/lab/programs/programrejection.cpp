@@ -35,8 +35,8 @@ bool hasFallback(const ProgramRejection& rejection, const ProgramTrace& trace)
     if (rejection.isAttempt)
         return !trace.acquisitionsOf(key).isEmpty();
 
-    const bool deletes = rejection.step.mayDelete.contains(key.name);
-    const bool renews = rejection.step.mayRenew.contains(key.name);
+    const bool deletes = rejection.step.mayDelete.contains(key);
+    const bool renews = rejection.step.mayRenew.contains(key);
     return std::ranges::any_of(trace.between(rejection.step.sentAt()).steps, [&](const ProgramStep& step) {
         if (deletes == renews)
             return step.changes(key);
@@ -58,7 +58,7 @@ QList<ProgramRejection> rejectionsOfScriptLoad(const ProgramTrace& trace)
 
     const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
     QList<ProgramRejection> found;
-    for (const QList<ProgramKey> keys = trace.createdKeys().mid(0, mostComparedKeys); const ProgramKey& key : keys) {
+    for (const ProgramKeys keys = trace.createdKeys().mid(0, mostComparedKeys); const ProgramKey& key : keys) {
         if (!releases.contains(key))
             found.append({ key, *load });
     }
@@ -83,8 +83,7 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
         if (!isRejectedStep(step) || shapes.contains(step.shape) || shapes.size() == mostComparedKeys)
             continue;
 
-        for (const QByteArray& name : step.keys) {
-            const ProgramKey key { step.database, name };
+        for (const ProgramKey& key : step.keys) {
             const bool mayAcquire = step.isConditional && (!isScriptCall(step.name()) || hasLockName(key));
             if (step.acquires(key) || step.changes(key) || (!step.stateBefore(key) && !mayAcquire))
                 continue;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programrun.h"
 
+#include "base/projection.h"
 #include "base/text/globpattern.h"
 #include "lab/model/stresstext.h"
 
@@ -31,14 +32,11 @@ qsizetype estimatedStepBytes(const ProgramStep& step)
     constexpr qsizetype perStep = 512;
     constexpr qsizetype perText = 48;
 
-    qsizetype bytes = perStep + step.shape.size();
-    const QByteArrayList words = step.words();
-    for (const QByteArray& word : words)
-        bytes += perText + word.size();
-    const QList<SnapshotKey> states = step.before.keys + step.after.keys;
-    for (const SnapshotKey& state : states)
-        bytes += perStep + state.dump.size() + state.parts.join().size() + perText * state.parts.size();
-    return bytes;
+    const auto ofWord = [](const QByteArray& word) { return perText + word.size(); };
+    const auto ofState
+        = [&](const SnapshotKey& state) { return perStep + state.dump.size() + sumBy<qsizetype>(state.parts, ofWord); };
+    return perStep + step.shape.size() + sumBy<qsizetype>(step.words(), ofWord)
+        + sumBy<qsizetype>(step.before.keys + step.after.keys, ofState);
 }
 
 } // namespace
@@ -79,7 +77,7 @@ Task<> ProgramRun::start()
     co_await m_context.sandbox.skipTime();
     if (m_context.startsEmpty)
         co_await m_context.sandbox.removeAll();
-    const QList<ProgramKey> keys = m_context.createdKeys + std::exchange(m_context.placedKeys, {}).values();
+    const ProgramKeys keys = m_context.createdKeys + std::exchange(m_context.placedKeys, {}).values();
     for (const ProgramKey& key : keys)
         co_await m_context.sandbox.remove(key);
 
@@ -271,25 +269,22 @@ void ProgramRun::fail(StepProxy::Failure failure)
         m_failedSteps.append(m_step);
 }
 
-QByteArrayList ProgramRun::unnamedLocks() const
+ProgramKeys ProgramRun::unnamedLocks() const
 {
     const bool mayReachAnyKey = m_step.isConditional || m_step.shape.contains(" FLUSH");
     const QByteArrayList words = m_step.hasWriteCommand ? m_step.words() : QByteArrayList();
-    QByteArrayList names;
-    for (const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys); const ProgramKey& key : keys) {
-        if (key.database == m_step.database && !m_step.names(key) && (mayReachAnyKey || words.contains(key.name)))
-            names += key.name;
-    }
-    return m_step.isQueued || m_step.isBlocking() ? QByteArrayList() : names;
+    const auto mayChange = [&](const ProgramKey& key) {
+        return key.database == m_step.database && !m_step.names(key) && (mayReachAnyKey || words.contains(key.name));
+    };
+    const bool runsNow = !m_step.isQueued && !m_step.isBlocking();
+    return runsNow ? itemsWhere(m_context.createdKeys.mid(0, mostComparedKeys), mayChange) : ProgramKeys();
 }
 
 bool ProgramRun::needsSnapshots() const
 {
     if (m_step.isQueued || m_step.isBlocking() || m_step.keys.isEmpty())
         return false;
-    const auto isWatched = [this](const QByteArray& name) {
-        return m_watched.contains(ProgramKey { m_step.database, name });
-    };
+    const auto isWatched = [this](const ProgramKey& key) { return m_watched.contains(key); };
     return m_step.isConditional || m_step.followsRead || std::ranges::any_of(m_step.keys, isWatched);
 }
 
@@ -302,7 +297,7 @@ Task<> ProgramRun::pass()
     if (isSampled)
         m_writtenShapes.insert(m_step.shape);
 
-    const QByteArrayList unnamed = unnamedLocks();
+    const ProgramKeys unnamed = unnamedLocks();
     if (isSampled || needsSnapshots() || !unnamed.isEmpty()) {
         m_step.before = co_await m_context.sandbox.read(m_step.database, m_step.keys + unnamed);
         send(std::nullopt);
@@ -313,12 +308,9 @@ Task<> ProgramRun::pass()
         send(std::nullopt);
     }
 
-    for (const QByteArray& name : unnamed) {
-        if (const ProgramKey key { m_step.database, name }; m_step.harms(key))
-            m_context.keysChangedUnnamed.insert(key);
-    }
+    m_context.keysChangedUnnamed += itemsWhere(unnamed, [this](const ProgramKey& key) { return m_step.harms(key); });
     for (KeySnapshot* const snapshot : { &m_step.before, &m_step.after })
-        snapshot->keys.removeIf([&unnamed](const SnapshotKey& state) { return unnamed.contains(state.name); });
+        snapshot->keys.removeIf([&unnamed](const SnapshotKey& state) { return unnamed.contains(programKeyOf(state)); });
     record();
 }
 
@@ -330,15 +322,14 @@ void ProgramRun::record()
 
     m_trace.steps.append(m_step);
     m_trace.tokens.learn(m_step);
-    for (const QByteArray& name : std::as_const(m_step.keys)) {
-        const ProgramKey key { m_step.database, name };
+    for (const ProgramKey& key : std::as_const(m_step.keys)) {
         if (m_step.acquires(key)) {
             m_watched.insert(key);
             if (isSelectedProgramKey(m_context.config, key) && !isBrokerMutex(key))
                 m_pace.noteAcquisition(key, m_step.sentAt());
         } else if (m_step.shortens(key)) {
             m_pace.noteShortenedTtl(key, m_step.sentAt());
-        } else if (m_step.releases(key) || m_step.releasesInVain(key)) {
+        } else if (m_step.deletes(key)) {
             m_pace.noteRelease(key, m_step.sentAt());
         }
     }
@@ -380,7 +371,7 @@ void ProgramRun::kill()
     m_trace.tokens.hideIn(m_trace.lines, m_context.first.tokens, m_context.second.tokens);
 
     const ProgramTrace sent { m_trace.steps + m_failedSteps };
-    for (const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys); const ProgramKey& key : keys)
+    for (const ProgramKeys keys = m_context.createdKeys.mid(0, mostComparedKeys); const ProgramKey& key : keys)
         m_context.sentWrites[key].insert(sent.writesOn(key));
 }
 

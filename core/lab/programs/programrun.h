@@ -38,14 +38,14 @@ struct ProgramContext {
     const ProgramTrace& second;
     std::function<void()> onRunStarted {};
     ProgramPlan plan {}; ///< of an undisturbed run
-    QList<ProgramKey> createdKeys {}; ///< the possible locks of the first run
+    ProgramKeys createdKeys {}; ///< the possible locks of the first run
     QSet<ProgramKey> placedKeys {}; ///< written for the other holder since the last reset
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
     QHash<ProgramKey, ProgramTrace> daemonRuns {}; ///< see KeyDaemonRun
     QHash<ProgramKey, ProgramWrites> sentWrites {}; ///< by any run
     QHash<ProgramKey, ProgramWrites> scheduledWrites {}; ///< those that have met another holder, or have a position
-    QSet<ProgramKey> keysChangedUnnamed {}; ///< in any run, by a command that does not have them among its keys
+    ProgramKeys keysChangedUnnamed {}; ///< in any run, by a command that does not have them among its keys
     std::shared_ptr<ProgramScripts> scripts = std::make_shared<ProgramScripts>();
     int runs = 0;
 };
@@ -110,7 +110,7 @@ private:
     void send(std::optional<StepProxy::Failure> failure);
     [[nodiscard]] bool needsSnapshots() const;
     /// The possible locks that the step may change although they are not among its keys.
-    [[nodiscard]] QByteArrayList unnamedLocks() const;
+    [[nodiscard]] ProgramKeys unnamedLocks() const;
     void record();
 
     ProgramContext& m_context;

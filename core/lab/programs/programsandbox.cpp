@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programsandbox.h"
 
+#include "base/projection.h"
 #include "redis/serverfacts.h"
 
 namespace lockscope {
@@ -19,15 +20,8 @@ Result<QByteArrayList> sandboxReplyTexts(const Result<ReplyView>& reply)
 {
     if (!reply)
         return fail(reply.error());
-
-    QByteArrayList texts;
-    if (reply->kind() == ReplyKind::Bulk) {
-        texts.append(reply->toByteArray());
-    } else if (reply->kind() == ReplyKind::Array) {
-        for (const ReplyView element : *reply)
-            texts.append(element.toByteArray());
-    }
-    return texts;
+    return reply->isArray() ? mapTo<QByteArrayList>(*reply, &ReplyView::toByteArray)
+                            : QByteArrayList { reply->toByteArray() };
 }
 
 } // namespace
@@ -40,10 +34,11 @@ Task<QByteArrayList> ProgramSandbox::send(QByteArrayList words)
     });
 }
 
-Task<KeySnapshot> ProgramSandbox::read(int database, QByteArrayList names)
+Task<KeySnapshot> ProgramSandbox::read(int database, const ProgramKeys& keys)
 {
-    return m_trial.askSandbox<KeySnapshot>([this, database, names = std::move(names)](
-                                               auto handler) { m_servers.readNamedKeys(database, names, handler); });
+    const auto names = mapTo<QByteArrayList>(keys, &ProgramKey::name);
+    return m_trial.askSandbox<KeySnapshot>(
+        [this, database, names](auto handler) { m_servers.readNamedKeys(database, names, handler); });
 }
 
 Task<QByteArrayList> ProgramSandbox::askIn(int database, const QByteArrayList& words)

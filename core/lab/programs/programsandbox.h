@@ -25,8 +25,8 @@ public:
     /// Such as "Redis 7.0.15".
     [[nodiscard]] const QString& version() const { return m_version; }
 
-    Task<KeySnapshot> read(int database, QByteArrayList names);
-    Task<KeySnapshot> read(const ProgramKey& key) { return read(key.database, { key.name }); }
+    Task<KeySnapshot> read(int database, const ProgramKeys& keys);
+    Task<KeySnapshot> read(const ProgramKey& key) { return read(key.database, { key }); }
     /// Writes a key as it was read, with the TTL that it had left then.
     Task<QByteArrayList> restore(const SnapshotKey& key);
     using ValueChange = std::function<QByteArray(const QByteArray&)>;

@@ -2,6 +2,7 @@
 #include "lab/programs/programstep.h"
 
 #include "base/lookup.h"
+#include "base/projection.h"
 #include "base/text/bytetext.h"
 
 #include <QCryptographicHash>
@@ -87,12 +88,6 @@ SpelledCommands writesOfCommand(const QByteArray& name)
     return { deletes, renews, false, name.endsWith("TTL") || name.endsWith("EXPIRETIME") };
 }
 
-const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey& key)
-{
-    const SnapshotKey* const found = findBy(snapshot.keys, key.name, &SnapshotKey::name);
-    return found && found->database == key.database ? found : nullptr;
-}
-
 LockHarm harmInSnapshots(const ProgramStep& step, const ProgramKey& key)
 {
     const SnapshotKey* const held = step.stateBefore(key);
@@ -105,7 +100,7 @@ bool overwritesWhatItReads(const ProgramStep& transaction, const ProgramStep& pa
 {
     return part.isPlainSet() && std::ranges::any_of(transaction.commands, [&part](const auto& command) {
         const ProgramStep earlier { { command } };
-        return earlier.isRead() && command->words.mid(1).contains(part.keys.value(0));
+        return earlier.isRead() && command->words.mid(1).contains(part.keys.value(0).name);
     });
 }
 
@@ -186,9 +181,15 @@ bool ProgramStep::hasWritten() const
     return hasWriteCommand && hasSucceeded() && !hasNilReply() && !(countsChanges && reply().startsWith(":0"));
 }
 
-const SnapshotKey* ProgramStep::stateBefore(const ProgramKey& key) const { return stateInSnapshot(before, key); }
+const SnapshotKey* ProgramStep::stateBefore(const ProgramKey& key) const
+{
+    return findBy(before.keys, key, programKeyOf);
+}
 
-const SnapshotKey* ProgramStep::stateAfter(const ProgramKey& key) const { return stateInSnapshot(after, key); }
+const SnapshotKey* ProgramStep::stateAfter(const ProgramKey& key) const
+{
+    return findBy(after.keys, key, programKeyOf);
+}
 
 bool ProgramStep::acquires(const ProgramKey& key) const
 {
@@ -196,6 +197,11 @@ bool ProgramStep::acquires(const ProgramKey& key) const
     const SnapshotKey* const state = stateAfter(key);
     return (isConditional || followsRead) && !stateBefore(key) && state && !state->parts.isEmpty()
         && !state->dump.isEmpty();
+}
+
+ProgramKeys ProgramStep::acquiredKeys() const
+{
+    return itemsWhere(keys, [this](const ProgramKey& key) { return acquires(key); });
 }
 
 bool ProgramStep::storesValue(const ProgramKey& key) const
@@ -237,7 +243,7 @@ bool ProgramStep::misses(const ProgramKey& key) const
 
 bool ProgramStep::releasesInVain(const ProgramKey& key) const
 {
-    return mayDelete.contains(key.name) && misses(key) && !stateAfter(key);
+    return mayDelete.contains(key) && misses(key) && !stateAfter(key);
 }
 
 // A snapshot ignores the numbers that may count something. In a lock, a long number is a deadline or an owner.
@@ -287,7 +293,7 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
 
     ProgramStep step;
     step.database = database;
-    step.keys = keysOfStep(words);
+    step.keys = mapTo<ProgramKeys>(keysOfStep(words), [=](const auto& key) { return ProgramKey { database, key }; });
     step.hasWriteCommand = m_writeCommands.contains(name);
 
     const bool needsSameValue = hasSetOption(words, "IFEQ") || hasSetOption(words, "IFDEQ");
@@ -303,8 +309,8 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
         step.blindlyWritten = step.keys;
 
     const QByteArray action = actionOfCommand(words);
-    step.shape
-        = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ') + step.keys.value(0) + '\n';
+    step.shape = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ')
+        + step.keys.value(0).name + '\n';
 
     // The source of a function is not known, so the function may do anything to its keys.
     const SpelledCommands writes
@@ -335,8 +341,7 @@ void ProgramStepReader::learnScript(const QByteArrayList& words)
 
 void ProgramStepReader::followReads(ProgramStep& step)
 {
-    for (const QByteArray& name : std::as_const(step.keys)) {
-        const ProgramKey key { step.database, name };
+    for (const ProgramKey& key : std::as_const(step.keys)) {
         if (step.isRead()) {
             m_readKeys.insert(key);
         } else if (step.isPlainSet() && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {

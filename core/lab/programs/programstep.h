@@ -7,10 +7,31 @@
 #include <QHash>
 #include <QSet>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
 namespace lockscope {
+
+template <typename Item, typename Predicate> [[nodiscard]] QList<Item> itemsWhere(QList<Item> items, Predicate isWanted)
+{
+    items.removeIf([&isWanted](const Item& item) { return !std::invoke(isWanted, item); });
+    return items;
+}
+
+/// The first item with each value of `projection`, in order.
+template <typename Item, typename Projection>
+[[nodiscard]] QList<Item> firstOfEach(const QList<Item>& items, Projection projection)
+{
+    QSet<std::decay_t<std::invoke_result_t<Projection, const Item&>>> known;
+    QList<Item> firsts;
+    for (const Item& item : items) {
+        known.insert(std::invoke(projection, item));
+        if (known.size() > firsts.size())
+            firsts.append(item);
+    }
+    return firsts;
+}
 
 struct ProgramKey {
     int database = 0;
@@ -18,6 +39,8 @@ struct ProgramKey {
     friend bool operator==(const ProgramKey&, const ProgramKey&) = default;
     friend size_t qHash(const ProgramKey& key, size_t seed = 0) { return qHashMulti(seed, key.database, key.name); }
 };
+using ProgramKeys = QList<ProgramKey>;
+[[nodiscard]] inline ProgramKey programKeyOf(const SnapshotKey& state) { return { state.database, state.name }; }
 
 /// The name, fit for display.
 [[nodiscard]] QString programKeyText(const QByteArray& name);
@@ -31,11 +54,11 @@ struct ProgramStep {
     std::vector<std::shared_ptr<ProxiedCommand>> commands {};
     QByteArray shape {}; ///< identifies the step in other runs: its database, commands, scripts and first keys
     int database = 0;
-    QByteArrayList keys {};
-    QByteArrayList blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
+    ProgramKeys keys {};
+    ProgramKeys blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
     // What the step would do to those of `keys` that exist, going by its commands or by the source of its script.
-    QByteArrayList mayDelete {};
-    QByteArrayList mayRenew {};
+    ProgramKeys mayDelete {};
+    ProgramKeys mayRenew {};
     bool isQueued = false; ///< part of a transaction, which becomes one step at its EXEC
     bool isConditional = false; ///< it can create a key only if that is absent
     bool isSwap = false; ///< it reads and overwrites a key atomically, which also counts as conditional
@@ -59,16 +82,15 @@ struct ProgramStep {
     [[nodiscard]] bool hasSucceeded() const { return !reply().isEmpty() && !reply().startsWith('-'); }
     [[nodiscard]] bool hasNilReply() const;
     [[nodiscard]] bool hasWritten() const;
+    /// Whether an argument is the name of one of `keys`.
+    [[nodiscard]] bool isKey(const QByteArray& word) const { return names({ database, word }); }
     /// Whether the step only asks for a key's value, existence or TTL.
     [[nodiscard]] bool isRead() const;
     /// Whether the step, or its reply, can depend on a key's value.
     [[nodiscard]] bool readsValue() const;
     [[nodiscard]] bool isPlainSet() const;
 
-    [[nodiscard]] bool names(const ProgramKey& key) const
-    {
-        return database == key.database && keys.contains(key.name);
-    }
+    [[nodiscard]] bool names(const ProgramKey& key) const { return keys.contains(key); }
     [[nodiscard]] bool mayWrite(const ProgramKey& key) const { return names(key) && (hasWriteCommand || mayCompare); }
     /// Identifies what the step does to the key in any run: its commands, scripts and conditions, without other keys.
     [[nodiscard]] QByteArray verbOn(const ProgramKey& key) const;
@@ -76,6 +98,7 @@ struct ProgramStep {
     [[nodiscard]] const SnapshotKey* stateBefore(const ProgramKey& key) const;
     [[nodiscard]] const SnapshotKey* stateAfter(const ProgramKey& key) const;
     [[nodiscard]] bool acquires(const ProgramKey& key) const;
+    [[nodiscard]] ProgramKeys acquiredKeys() const;
     /// Whether the step created the key, or gave it another value.
     [[nodiscard]] bool storesValue(const ProgramKey& key) const;
     [[nodiscard]] bool releases(const ProgramKey& key) const;
@@ -89,6 +112,7 @@ struct ProgramStep {
     [[nodiscard]] bool misses(const ProgramKey& key) const;
     /// Whether the step would have deleted the key, had the key still existed.
     [[nodiscard]] bool releasesInVain(const ProgramKey& key) const;
+    [[nodiscard]] bool deletes(const ProgramKey& key) const { return releases(key) || releasesInVain(key); }
     /// Unknown if the key was absent, or may have expired.
     [[nodiscard]] LockHarm harmToHolder(const ProgramKey& key) const;
     [[nodiscard]] bool harms(const ProgramKey& key) const;

@@ -22,25 +22,10 @@ namespace {
 constexpr Milliseconds laterRunMargin { 5000 };
 
 /// The keys of one group share their code, so they must not use up the limit of keys.
-QList<ProgramKey> oneKeyOfEachGroupFirst(const QList<ProgramKey>& keys)
+ProgramKeys oneKeyOfEachGroupFirst(const ProgramKeys& keys)
 {
-    QSet<QByteArray> groups;
-    QList<ProgramKey> firsts;
-    QList<ProgramKey> others;
-    for (const ProgramKey& key : keys) {
-        const QByteArray group = groupPatternOf(key.name);
-        (groups.contains(group) ? others : firsts).append(key);
-        groups.insert(group);
-    }
-    return firsts + others;
-}
-
-/// Such keys are receipts, or signals to waiters.
-QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
-{
-    const QList<ProgramKey> keys
-        = hold.isReleased() ? ProgramTrace { { hold.steps.last() } }.createdKeys() : QList<ProgramKey>();
-    return { keys.begin(), keys.end() };
+    const ProgramKeys firsts = firstOfEach(keys, [](const ProgramKey& key) { return groupPatternOf(key.name); });
+    return firstOfEach(firsts + keys, std::identity());
 }
 
 QString matchOptionText() { return textForProgram(QStringLiteral("--match"), StressText::tr("“Match”")); }
@@ -165,13 +150,13 @@ Task<> ProgramTester::test(Trial& trial)
     co_await runFirst(context);
     co_await findSecondRun(context);
 
-    const QList<ProgramKey> keys = sharedKeys();
+    const ProgramKeys keys = sharedKeys();
     if (keys.isEmpty())
         co_await trial.notTested(unsharedKeysText(m_second));
     if (!showsWork(keys, m_second))
         co_await trial.notTested(explainMissingWork(keys, m_second));
 
-    const QList<ProgramKey> examined = keys.mid(0, m_budget.keys);
+    const ProgramKeys examined = keys.mid(0, m_budget.keys);
     const auto precedesWork = [this](const ProgramKey& key) { return ProgramWork(m_first, m_second, key).isKnown(); };
     context.hasEarlyQuorum = m_otherServers.areSeveral() && std::ranges::none_of(examined, precedesWork);
     for (const ProgramKey& key : examined)
@@ -219,9 +204,8 @@ void ProgramTester::planLaterRuns(ProgramContext& context) const
 {
     context.createdKeys = m_possibleLocks;
 
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
     const SteadyTime acquiredAt = ProgramHold::of(m_first, selectedKeys().constLast()).acquisition.sentAt();
-    context.plan.releasedKeys = QSet<ProgramKey>(releases.keyBegin(), releases.keyEnd());
+    context.plan.releasedKeys = QSet<ProgramKey>(m_releases.keyBegin(), m_releases.keyEnd());
     context.plan.startup = std::chrono::ceil<Milliseconds>(acquiredAt - m_first.startedAt);
 
     if (!m_config.duration) {
@@ -258,7 +242,7 @@ QString ProgramTester::explainMissingLock()
 {
     m_report.commands = lastCommandTexts(m_first, m_secrets);
 
-    const QList<ProgramKey> keys = m_first.readThenSetKeys();
+    const ProgramKeys keys = m_first.readThenSetKeys();
     if (const ProgramKey* const flag = findWhere(keys, [this](const ProgramKey& key) { return mayBeFlag(key); })) {
         addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
         adviseWork(m_report, m_config);
@@ -286,9 +270,9 @@ QString ProgramTester::explainMissingLock()
               .arg(programKeyText(keys.first().name), matchOptionText(), workOptionText());
 }
 
-QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second)
+QString ProgramTester::explainMissingWork(const ProgramKeys& keys, const ProgramTrace& second)
 {
-    const QList<ProgramKey> likeliest = keys.mid(0, m_budget.keys);
+    const ProgramKeys likeliest = keys.mid(0, m_budget.keys);
     if (const QString obstacle = obstacleOfHolds(likeliest); !obstacle.isEmpty())
         return obstacle;
 
@@ -303,7 +287,7 @@ QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const P
 }
 
 /// True without a pattern.
-bool ProgramTester::showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const
+bool ProgramTester::showsWork(const ProgramKeys& keys, const ProgramTrace& second) const
 {
     const auto precedesWork = [&](const ProgramKey& key) {
         const ProgramWork work(m_first, second, key);
@@ -312,7 +296,7 @@ bool ProgramTester::showsWork(const QList<ProgramKey>& keys, const ProgramTrace&
     return m_config.work.isEmpty() || std::ranges::any_of(keys.mid(0, mostComparedKeys), precedesWork);
 }
 
-QString ProgramTester::obstacleOfHolds(const QList<ProgramKey>& keys) const
+QString ProgramTester::obstacleOfHolds(const ProgramKeys& keys) const
 {
     for (const ProgramKey& key : keys) {
         const bool isLock = m_locks.isEmpty() || m_locks.contains(key) || (hasLockName(key) && !belongsToBroker(key));
@@ -387,18 +371,17 @@ void ProgramTester::noteUntestedWrites(const ProgramContext& context, const Prog
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.
 void ProgramTester::noteUntestedGroups()
 {
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
     qsizetype compared = 0;
     const auto mayBeLock = [&](const ProgramKey& key) {
         return hasLockName(key)
             || (!belongsToBroker(key)
-                && (releases.contains(key)
+                && (m_releases.contains(key)
                     || (++compared <= mostComparedKeys && ProgramHold::of(m_first, key).mayBeLock())));
     };
     const auto isFlag = [&](const ProgramKey& key) {
-        return hasLockName(key) || (releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue());
+        return hasLockName(key) || (m_releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue());
     };
-    const QList<ProgramKey> keys
+    const ProgramKeys keys
         = itemsWhere(m_possibleLocks, mayBeLock) + itemsWhere(m_first.readThenSetKeys(), isFlag) + m_unexaminedKeys;
 
     QSet<QByteArray> known = groupsOfProgramKeys(m_locks);
@@ -415,10 +398,10 @@ void ProgramTester::noteUntestedGroups()
 
 void ProgramTester::noteUntestedKey(const ProgramKey& key)
 {
-    const bool isReleased = m_first.firstReleases().contains(key);
+    const bool isReleased = m_releases.contains(key);
     const bool isShared = m_second.acquiredKeys().contains(key);
     ProgramChecks found(key.name, std::nullopt);
-    const bool isLikeData = groupsOfProgramKeys(m_dataKeys.values()).contains(groupPatternOf(key.name));
+    const bool isLikeData = groupsOfProgramKeys(m_dataKeys).contains(groupPatternOf(key.name));
     if (m_unexaminedKeys.contains(key) && !isLikeData && (isReleased || hasLockName(key))) {
         m_blockedChecks += unexaminedKeysText(m_budget.keys, m_budget.keys + m_unexaminedKeys.size());
     } else if (!isShared && m_unsharedAdvice.isEmpty() && m_possibleLocks.contains(key)
@@ -467,7 +450,7 @@ Task<> ProgramTester::runSecond(ProgramContext& context)
     m_second.tokens.hideIn(m_second.lines, m_first.tokens, m_second.tokens);
 }
 
-QList<ProgramKey> ProgramTester::missedKeys() const
+ProgramKeys ProgramTester::missedKeys() const
 {
     const auto isOwn = [this](const ProgramKey& key) { return isProgramsOwnKey(m_config, key); };
     return missedKeysOf(m_second, m_first, itemsWhere(selectedKeys(), isOwn));
@@ -493,7 +476,7 @@ Task<> ProgramTester::findSecondRun(ProgramContext& context)
     }
 
     // A key that is neither released nor named like a lock may be a note that only the first run has to write.
-    const QList<ProgramKey> missed = missedKeys();
+    const ProgramKeys missed = missedKeys();
     for (const ProgramKey& key : missed) {
         if (hasLockName(key) || ProgramHold::of(m_first, key).isReleased())
             m_blockedChecks
@@ -563,7 +546,7 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
 
     const ProgramWork work(m_first, m_second, key);
     if (!hold.acquisition.isConditional && (isInsideAtomicLock(key) || !work.isKnown())) {
-        m_dataKeys.insert(key);
+        m_dataKeys += key;
         co_return;
     }
 
@@ -585,12 +568,15 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     if (exclusion.isLock()) {
         m_report.locks.append(examination.lock());
         m_locks.append(key);
-        m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
+
+        // The keys that a release creates are receipts, or signals to waiters.
+        for (const ProgramHold* released : { &twin, &hold })
+            m_dataKeys += released->isReleased() ? released->steps.last().acquiredKeys() : ProgramKeys();
     }
     m_hasSeenWork = m_hasSeenWork || (examination.showsProtectedWork() && tested.m_isOwn);
     reportProgress();
     if (examination.isData())
-        m_dataKeys.insert(key);
+        m_dataKeys += key;
     if (exclusion.needsWork())
         m_keysNeedingWork.insert(key);
 
@@ -616,27 +602,26 @@ bool ProgramTester::mayBeFlag(const ProgramKey& key) const
 void ProgramTester::adoptFirstRun(const ProgramTrace& trace)
 {
     m_first = trace;
+    m_releases = trace.firstReleases();
     m_report.exitCode = trace.exitCode;
     m_possibleLocks = trace.createdKeys() + itemsWhere(trace.readThenSetKeys(), [this](const ProgramKey& key) {
         return !m_config.work.isEmpty() && mayBeFlag(key) && ProgramWork(m_first, m_first, key).isKnown();
     });
 }
 
-QList<ProgramKey> ProgramTester::selectedKeys() const
+ProgramKeys ProgramTester::selectedKeys() const
 {
     return itemsWhere(m_possibleLocks, [this](const ProgramKey& key) { return isSelectedProgramKey(m_config, key); });
 }
 
-QList<ProgramKey> ProgramTester::sharedKeys() const
+ProgramKeys ProgramTester::sharedKeys() const
 {
-    const QList<ProgramKey> flags = m_second.readThenSetKeys();
-    const QList<ProgramKey> created = m_second.acquiredKeys();
+    const ProgramKeys flags = m_second.readThenSetKeys();
+    const ProgramKeys created = m_second.acquiredKeys();
     const QSet<ProgramKey> repeated(created.begin(), created.end());
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
 
-    QList<ProgramKey> keys = itemsWhere(selectedKeys(), [&](const ProgramKey& key) { return repeated.contains(key); });
-    std::stable_partition(
-        keys.begin(), keys.end(), [&releases](const ProgramKey& key) { return releases.contains(key); });
+    ProgramKeys keys = itemsWhere(selectedKeys(), [&](const ProgramKey& key) { return repeated.contains(key); });
+    std::stable_partition(keys.begin(), keys.end(), [this](const ProgramKey& key) { return m_releases.contains(key); });
     keys = oneKeyOfEachGroupFirst(keys);
 
     // A key that is read and then set can be judged only after the atomic locks that may enclose it.
@@ -647,11 +632,10 @@ QList<ProgramKey> ProgramTester::sharedKeys() const
 
 std::optional<SteadyTime> ProgramTester::lastFirstRelease() const
 {
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
     std::optional<SteadyTime> last;
-    for (const QList<ProgramKey> keys = selectedKeys(); const ProgramKey& key : keys) {
-        if (releases.contains(key) && last < releases[key])
-            last = releases[key];
+    for (const ProgramKeys keys = selectedKeys(); const ProgramKey& key : keys) {
+        if (m_releases.contains(key) && last < m_releases[key])
+            last = m_releases[key];
     }
     return last;
 }

@@ -39,20 +39,20 @@ private:
     void noteUntestedKey(const ProgramKey& key);
     void advise(bool needsWork);
 
-    [[nodiscard]] QList<ProgramKey> selectedKeys() const;
+    [[nodiscard]] ProgramKeys selectedKeys() const;
     /// The selected keys that both runs created, the likeliest locks first.
-    [[nodiscard]] QList<ProgramKey> sharedKeys() const;
+    [[nodiscard]] ProgramKeys sharedKeys() const;
     /// The program's own possible locks that the second run did not reach.
-    [[nodiscard]] QList<ProgramKey> missedKeys() const;
+    [[nodiscard]] ProgramKeys missedKeys() const;
     /// Whether a key other than a queue library's has proved to be a lock.
     [[nodiscard]] bool hasOwnLock() const;
     /// When the first run had last released a selected key for the first time.
     [[nodiscard]] std::optional<SteadyTime> lastFirstRelease() const;
-    [[nodiscard]] bool showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const;
+    [[nodiscard]] bool showsWork(const ProgramKeys& keys, const ProgramTrace& second) const;
     /// For a key that the first run read and then set, as a cache does too.
     [[nodiscard]] bool mayBeFlag(const ProgramKey& key) const;
     [[nodiscard]] bool isInsideAtomicLock(const ProgramKey& key) const;
-    [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
+    [[nodiscard]] QString obstacleOfHolds(const ProgramKeys& keys) const;
     [[nodiscard]] QString obstacleOfRejections() const;
     [[nodiscard]] QString obstacleOfBroker() const;
     [[nodiscard]] QString obstacleOfUnseenWork() const;
@@ -60,7 +60,7 @@ private:
     // These return why the test cannot continue, if so, and add the details and the advice to the report.
     [[nodiscard]] QString explainFirstRun();
     [[nodiscard]] QString explainMissingLock();
-    [[nodiscard]] QString explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second);
+    [[nodiscard]] QString explainMissingWork(const ProgramKeys& keys, const ProgramTrace& second);
 
     void reportProgress();
     void finish(const QString& obstacle);
@@ -73,6 +73,7 @@ private:
     ProgramReport m_report;
     ProgramTrace m_first;
     ProgramTrace m_second;
+    QHash<ProgramKey, SteadyTime> m_releases; ///< of the first run
     ProgramSecrets m_secrets { m_config };
     OtherServers m_otherServers { m_config };
     QString m_serverVersion;
@@ -81,10 +82,10 @@ private:
     QStringList m_ownerAdvice; ///< for each key whose exclusion a shared owner may have left undecided
     QString m_unsharedAdvice; ///< for the first possible lock whose name differs in each run
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
-    QList<ProgramKey> m_possibleLocks;
-    QList<ProgramKey> m_locks;
-    QList<ProgramKey> m_unexaminedKeys; ///< beyond the limit of keys
-    QSet<ProgramKey> m_dataKeys; ///< known not to be locks
+    ProgramKeys m_possibleLocks;
+    ProgramKeys m_locks;
+    ProgramKeys m_unexaminedKeys; ///< beyond the limit of keys
+    ProgramKeys m_dataKeys; ///< known not to be locks
     QSet<ProgramKey> m_keysNeedingWork;
     CheckServers m_servers;
     std::unique_ptr<Trial> m_trial; ///< null once the test is over

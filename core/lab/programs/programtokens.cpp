@@ -30,7 +30,7 @@ void ProgramTokens::learn(const ProgramStep& step)
     }
 
     for (const QByteArray& value : std::as_const(values)) {
-        if (step.keys.contains(value))
+        if (step.isKey(value))
             continue;
         const QString text = QString::fromUtf8(value);
         add(text);

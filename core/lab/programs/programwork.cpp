@@ -176,13 +176,10 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
 /// The first line of each wording.
 ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since) const
 {
-    QHash<QString, Sign> missing = m_signs;
-    ProgramLines found;
-    for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && line.matchesWork && missing.remove(line.wording()))
-            found.append(line);
-    }
-    return found;
+    const auto isSign = [&](const ProgramLine& line) {
+        return line.at > since && line.matchesWork && m_signs.contains(line.wording());
+    };
+    return firstOfEach(itemsWhere(trace.lines, isSign), &ProgramLine::wording);
 }
 
 bool ProgramWork::appearsIn(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
@@ -193,16 +190,12 @@ bool ProgramWork::appearsIn(const ProgramTrace& trace, SteadyTime from, SteadyTi
 
 bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
 {
-    for (const ProgramSteps steps = trace.between(from, to).steps; const ProgramStep& step : steps) {
-        for (const SnapshotKey& state : step.after.keys) {
-            const ProgramKey key { state.database, state.name };
-            const SnapshotKey* const before = step.stateBefore(key);
-            const bool isWritten = !state.parts.isEmpty() && (!before || before->dump != state.dump);
-            if (isWritten && (key == m_key || (step.isConditional && isAcquiredLikeLock(trace, step, key))))
-                return true;
-        }
-    }
-    return false;
+    return std::ranges::any_of(trace.between(from, to).steps, [&](const ProgramStep& step) {
+        return std::ranges::any_of(step.keys, [&](const ProgramKey& key) {
+            const bool isWritten = step.storesValue(key) && !step.stateAfter(key)->parts.isEmpty();
+            return isWritten && (key == m_key || (step.isConditional && isAcquiredLikeLock(trace, step, key)));
+        });
+    });
 }
 
 // A run may do the work, and then fail in its release before it prints the line that follows. It may also

@@ -18,10 +18,10 @@ CommandRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key,
             return CommandRole::Release;
     }
 
-    const bool onlyDeletes = step.mayDelete.contains(key.name) && !step.changes(key);
+    const bool onlyDeletes = step.mayDelete.contains(key) && !step.changes(key);
     if (step.releases(key) || onlyDeletes)
         return CommandRole::Release;
-    return step.changes(key) || step.mayRenew.contains(key.name) ? CommandRole::Renewal : CommandRole::Read;
+    return step.changes(key) || step.mayRenew.contains(key) ? CommandRole::Renewal : CommandRole::Read;
 }
 
 /// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
@@ -54,8 +54,7 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
         if (model.decayedAt ? origin != nullptr : hasStarted || position.meetsWaningLock)
             positions.append(position);
 
-        const bool takesOver = !hold && holds == 0 && step.changes(key) && step.stateAfter(key)
-            && step.stateAfter(key)->dump != step.stateBefore(key)->dump;
+        const bool takesOver = !hold && holds == 0 && step.changes(key) && step.storesValue(key);
         holds += step.acquires(key) || takesOver ? 1 : 0;
         hasStarted = hasStarted || step.stateBefore(key);
     }

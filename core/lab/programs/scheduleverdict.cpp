@@ -267,7 +267,7 @@ void ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
     });
     const bool takesOver = !outcome.trace.between(harm.sentAt()).acquisitionsOf(m_key).isEmpty();
 
-    const bool isUnconditional = harm.blindlyWritten.contains(m_key.name) && !hasRead;
+    const bool isUnconditional = harm.blindlyWritten.contains(m_key) && !hasRead;
     const bool isHoldersCode = m_hold.shapesOfRun.contains(harm.shape);
     const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= *m_hold.ttl();
     const bool mayBeRepair = harm.stateBefore(m_key)->ttlMs < 0 && hasRead;
@@ -289,7 +289,7 @@ bool ScheduleVerdict::isLease() const
     const auto renews = [this](const ProgramStep& step) {
         const SnapshotKey* const held = step.stateBefore(m_key);
         const bool setsFirstTtl = held && held->ttlMs < 0 && m_hold.ttl();
-        return step.mayRenew.contains(m_key.name) && !setsFirstTtl && keepsOwnerName(step, m_longest)
+        return step.mayRenew.contains(m_key) && !setsFirstTtl && keepsOwnerName(step, m_longest)
             && (step.changes(m_key) || step.shape != m_hold.acquisition.shape);
     };
     return m_longest.isReleased() || std::ranges::count_if(m_longest.steps, renews) > 1;
@@ -400,7 +400,7 @@ void ScheduleVerdict::convictOfLateHarm(
         isRelease ? CheckStep::Hold::Ends : CheckStep::Hold::Unchanged);
     m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programB)));
 
-    const bool isBlind = harm.blindlyWritten.contains(m_key.name);
+    const bool isBlind = harm.blindlyWritten.contains(m_key);
     const Mistake separate = isRelease ? Mistake::ReleaseNotAtomic : Mistake::RenewalNotAtomic;
     const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
     const Mistake mistake = sharesToken && !isBlind ? Mistake::SharedToken : (hasCompared ? separate : unchecked);

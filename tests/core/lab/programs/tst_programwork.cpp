@@ -206,7 +206,7 @@ void ProgramWorkTest::aSetOfSeveralKeysMayAcquire()
 {
     const ProgramStep step = ProgramStepReader({ "MSETEX" }).read(1, "MSETEX 2 a NX b 1 NX EX 60"_ba.split(' '));
     QVERIFY(step.isConditional);
-    QCOMPARE(step.keys, QByteArrayList({ "a", "b" }));
+    QVERIFY(step.keys == ProgramKeys({ { 0, "a" }, { 0, "b" } }));
     QVERIFY(!ProgramStepReader({ "MSETEX" }).read(1, "MSETEX 1 a NX EX 60"_ba.split(' ')).isConditional);
 }
 
