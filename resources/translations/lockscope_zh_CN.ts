@@ -28281,10 +28281,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>检查未发现 %1 有错误。</translation>
     </message>
     <message>
-        <source>No check failed for %1. Not tested: %2.</source>
-        <translation>%1 没有未通过的检查。未测试：%2。</translation>
-    </message>
-    <message>
         <source>If the program does not exit, set a duration or a trigger; otherwise its first run can take %1 minutes.</source>
         <translation>如果程序不会自行退出，请设置运行时长或触发命令；否则第一次运行可能需要 %1 分钟。</translation>
     </message>
@@ -28627,6 +28623,66 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This key is a marker, such as a cooldown or an idempotency key, which any run may change.</source>
         <translation>此键是标记（例如冷却键或幂等键），任何运行都可以修改它。</translation>
+    </message>
+    <message>
+        <source>A run whose renewals failed with errors went on with its work after the lock had expired.</source>
+        <translation>某次运行的续期因错误而失败，但它在锁过期后仍继续工作。</translation>
+    </message>
+    <message>
+        <source>Note the time of each successful renewal, and stop the work before that lease ends.</source>
+        <translation>请记录每次成功续期的时间，并在该租约结束前停止工作。</translation>
+    </message>
+    <message>
+        <source>The server stops replying to %1.</source>
+        <translation>服务器不再响应 %1。</translation>
+    </message>
+    <message>
+        <source>The wait shortens the lease</source>
+        <translation>等待缩短了租约</translation>
+    </message>
+    <message>
+        <source>Each attempt of a waiter has the same deadline, which may pass during the work.</source>
+        <translation>等待者的每次尝试都使用同一个截止时间，该时间可能在工作期间到达。</translation>
+    </message>
+    <message>
+        <source>Compute the deadline for each attempt, or set a relative TTL.</source>
+        <translation>请为每次尝试重新计算截止时间，或设置相对 TTL。</translation>
+    </message>
+    <message>
+        <source>A renewed lock can look stale</source>
+        <translation>已续期的锁可能被视为失效</translation>
+    </message>
+    <message>
+        <source>Other runs judge the lock by the time in its value, but a renewal changes only the TTL.</source>
+        <translation>其他运行根据值中的时间判断锁的状态，但续期只更改 TTL。</translation>
+    </message>
+    <message>
+        <source>Update that time with each renewal, or rely on the TTL alone.</source>
+        <translation>请在每次续期时更新该时间，或只依靠 TTL。</translation>
+    </message>
+    <message>
+        <source>The command changed only a count in the lock, or a key that shows that its holder is alive.</source>
+        <translation>该命令只更改了锁中的计数，或表明持有者仍存活的键。</translation>
+    </message>
+    <message>
+        <source>The program changes another holder&apos;s lock before it tries to acquire it.</source>
+        <translation>程序在尝试获取锁之前更改了其他持有者的锁。</translation>
+    </message>
+    <message>
+        <source>Do not clean up locks, and let their TTL remove those of crashed holders.</source>
+        <translation>请勿清理锁，让已崩溃持有者的锁随 TTL 过期。</translation>
+    </message>
+    <message>
+        <source>The service writes the same token in each hold, so one request can change the lock of another.</source>
+        <translation>服务在每次持有时都写入同一个令牌，因此一个请求可以更改另一个请求的锁。</translation>
+    </message>
+    <message>
+        <source>The program takes this key with a write that refuses no run, so the key was not tested.</source>
+        <translation>程序通过不会拒绝任何运行的写入占用此键，因此未测试该键。</translation>
+    </message>
+    <message>
+        <source>If the key is a lock or a part of one, check and take it in one script or with SET NX.</source>
+        <translation>如果该键是锁或锁的一部分，请在一个脚本中或使用 SET NX 完成检查和获取。</translation>
     </message>
     <message>
         <source>The work continues after a failed renewal</source>

@@ -195,7 +195,8 @@ bool StepProxy::Pipe::dispatch(const QByteArray& frame, const QByteArrayList& wo
         end();
         return false;
     }
-    forward(frame, words, awaited.failure);
+    if (awaited.failure != Failure::NoReply)
+        forward(frame, words, awaited.failure);
 
     const bool hasOneReply = !words.isEmpty() && !words.first().endsWith("SUBSCRIBE");
     if (hasOneReply)

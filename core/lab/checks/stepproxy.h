@@ -31,6 +31,7 @@ public:
         RefusedWrites, ///< only writes fail, also inside scripts; the server needs writelessUser
         LostCommand, ///< the connection closes before the server gets the command
         LostReply, ///< the connection closes after the server has run the command
+        NoReply, ///< the server never gets the command, and the connection stays open
         Outage, ///< like LostCommand, and from then on housekeeping such as PING is lost too
     };
     enum class Scope : quint8 { Client, Connection };

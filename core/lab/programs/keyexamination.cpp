@@ -3,7 +3,6 @@
 
 #include "base/projection.h"
 #include "lab/model/stresstext.h"
-#include "lab/programs/keyschedule.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 
@@ -62,7 +61,7 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
         m_context.otherServers.setMayHaveQuorum(m_key.name, false);
     }
     if (isWanted(ProgramCheck::AcquireError))
-        co_await checkOutages();
+        co_await checkOutages(!suspects.isEmpty());
 
     // These two passes rest on a missing line.
     if (m_exclusion.stopsWork() && suspects.isEmpty())
@@ -76,19 +75,17 @@ Task<SchedulePositions> KeyExamination::run(QByteArrayList suspects, SchedulePos
 
 Task<SchedulePositions> KeyExamination::runSchedule(SchedulePositions positions, bool isConfirmation)
 {
-    KeySchedule schedule(*this, m_exclusion);
     if (!isConfirmation)
-        positions = co_await schedule.findPositions();
-    const QList<ScheduleOutcome> outcomes = co_await schedule.run(positions);
-    positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes + schedule.lapses());
+        positions = co_await m_schedule.findPositions();
+    const QList<ScheduleOutcome> outcomes = co_await m_schedule.run(positions);
+    positions = ScheduleVerdict(*this, m_exclusion).judge(outcomes + m_schedule.lapses());
     noteUnseenWrites();
-    for (const QList<ProgramTrace> takeovers = schedule.takeovers(); const ProgramTrace& takeover : takeovers) {
+    for (const QList<ProgramTrace> takeovers = m_schedule.takeovers(); const ProgramTrace& takeover : takeovers) {
         checkLease(takeover, takeover.start == LockStart::Stale);
         if (takeover.start == LockStart::Stale)
             checkLease(longestRun(), true);
     }
-    if (m_exclusion.stopsWork() && !m_context.otherServers.areSeen())
-        co_await schedule.failTakeovers();
+    noteEarlyDeadline();
 
     const ProgramRefusal& refusal = *m_exclusion.refusal();
     if (!refusal.hasTakenOver && (refusal.hasWaited || m_hold.hasExited || m_plan.isSynchronous))
@@ -108,6 +105,20 @@ void KeyExamination::noteWaiter(const ProgramTrace& run, const ProgramStep& atte
     const Milliseconds lease = std::min<Milliseconds>(m_hold.ttl().value_or(waited), lastingLease);
     if (!run.hasFinished() && !m_waiterDuration)
         m_waiterDuration = std::chrono::ceil<std::chrono::minutes>(waited + std::max(waited, lease));
+}
+
+// A waiter that sends the same deadline in each attempt gets a shorter lease the longer it waits.
+void KeyExamination::noteEarlyDeadline()
+{
+    constexpr Milliseconds shortestWait { 1000 };
+    const ProgramStep& first = m_exclusion.refusal()->attempt;
+    const std::optional<SteadyTime> deadline = deadlineInValue({ 0, {}, {}, -1, -1, first.words() }, first.sentAt());
+    const auto repeatsIt = [&first](const ProgramStep& step) { return step.words() == first.words(); };
+    if (deadline && *deadline < first.sentAt() + std::chrono::days(1)
+        && std::ranges::any_of(m_exclusion.rival().between(first.sentAt() + shortestWait).steps, repeatsIt))
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The wait shortens the lease"),
+            StressText::tr("Each attempt of a waiter has the same deadline, which may pass during the work."),
+            StressText::tr("Compute the deadline for each attempt, or set a relative TTL."));
 }
 
 void KeyExamination::noteUnseenWrites()
@@ -191,6 +202,7 @@ void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
     bool lacksTtl = !m_hold.getsTtl();
     bool hasExpired = false;
     bool isOverdue = false;
+    bool keepsOldTime = false;
     bool isOwn = run.start == LockStart::Free;
     std::optional<SteadyTime> deadline;
     for (qsizetype i = 0; i < steps.size(); ++i) {
@@ -204,6 +216,9 @@ void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
         const SteadyTime until = next ? next->sentAt() : run.endedAt;
         if (hasDeadline && steps[i].storesValue(m_key))
             deadline = deadlineInValue(*held, steps[i].sentAt());
+        const bool renewsOnlyTtl = steps[i].changes(m_key) && !steps[i].storesValue(m_key)
+            && !steps[i].setsFirstTtl(m_key) && !steps[i].shortens(m_key);
+        keepsOldTime = keepsOldTime || (hasDeadline && renewsOnlyTtl && mayHoldTime(*held));
         isOverdue = isOverdue || (deadline && m_work.appearsIn(run, std::max(*deadline, steps[i].sentAt()), until));
 
         const bool mayHaveExpired = until >= steps[i].after.requestedAt + Milliseconds(held->ttlMs - 1);
@@ -226,6 +241,10 @@ void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
             StressText::tr(
                 "The program works after the time in the value has passed, when another run may take the lock over."),
             StressText::tr("Set a later deadline, or move it with each renewal."));
+    else if (keepsOldTime && m_exclusion.otherHolder().signsOfLife().isEmpty())
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("A renewed lock can look stale"),
+            StressText::tr("Other runs judge the lock by the time in its value, but a renewal changes only the TTL."),
+            StressText::tr("Update that time with each renewal, or rely on the TTL alone."));
     else if (m_hold.token().ttlMs >= 0)
         m_checks.pass(ProgramCheck::Ttl);
 }
@@ -309,9 +328,7 @@ Task<> KeyExamination::signalWaiter()
                 .arg(m_checks.keyText()));
 }
 
-// Clients report the two kinds of failure in different ways, and a program may handle only one. Each later hold that
-// prints work gets an error reply.
-Task<> KeyExamination::checkOutages()
+Task<> KeyExamination::checkOutages(bool isConfirmation)
 {
     if (!m_exclusion.stopsWork() && !isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)) {
         m_checks.skip(ProgramCheck::AcquireError,
@@ -321,53 +338,47 @@ Task<> KeyExamination::checkOutages()
         co_return;
     }
 
-    const bool isFinite = m_hold.hasExited || m_plan.isSynchronous;
-    bool hasWorked = false;
-    for (int outage = 0; outage <= (isFinite ? holdsTestedAlike : 1) && !hasWorked; ++outage) {
-        const int holds = std::max(0, outage - 1);
-        if (holds > 0 && !ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, holds))
-            continue;
-
+    const bool isThorough = !isConfirmation && m_exclusion.stopsWork() && !m_context.otherServers.areSeen();
+    for (const SchedulePositions outages = m_schedule.outages(isThorough); const SchedulePosition& outage : outages) {
         if (m_context.otherServers.areSeen() && !co_await m_exclusion.stillWorks()) {
             m_context.otherServers.setMayHaveQuorum(m_key.name, true);
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
             co_return;
         }
 
-        const auto failure = outage == 0 ? StepProxy::Failure::LostCommand : StepProxy::Failure::ErrorReply;
-        const MissableSchedule schedule = [&] { return checkOutage(failure, holds, hasWorked); };
-        co_await repeatMissedRuns(*this, ProgramCheck::AcquireError, schedule);
+        const QList<ScheduleOutcome> outcomes = co_await m_schedule.run(SchedulePositions(1, outage));
+        if (outcomes.isEmpty())
+            continue;
+        if (!outage.isRequired)
+            judgeOutageOfHolder(outcomes.first());
+        else if (judgeOutage(outcomes.first()))
+            break;
     }
 }
 
-// Other commands still pass, because the work may need them.
-Task<QString> KeyExamination::checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked)
+// For a takeover or a renewal. A holder may go on with its work until its lease ends.
+void KeyExamination::judgeOutageOfHolder(const ScheduleOutcome& outcome)
 {
-    const QByteArray shape
-        = earlierHolds == 0 ? m_hold.acquisition.shape : m_context.second.acquisitionsOf(m_key).at(earlierHolds).shape;
-    ProgramRun run(m_context, m_plan);
-    const ProgramRun::StepTest acquires = [&](const ProgramStep& step) {
-        return !step.isQueued && step.shape == shape && run.trace().acquisitionsOf(m_key).size() >= earlierHolds;
-    };
-    if (!co_await run.runUpTo(acquires))
-        co_return missedRunText(run.trace(), m_context.secrets);
-
-    const ProgramStep attempt = run.step();
-    while (co_await run.next()) {
-        const ProgramStep& step = run.step();
-        if (!step.isQueued && (step.names(m_key) || step.name() == "PING"))
-            run.fail(failure);
-        else
-            co_await run.pass();
+    const SteadyTime failedAt = outcome.failed.sentAt();
+    if (outcome.position.role == CommandRole::Attempt) {
+        if (const WorkSighting work = m_work.after(outcome.trace, failedAt); work.lacksExcuse())
+            m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
+        return;
     }
-    hasWorked = judgeOutage(failure, earlierHolds, attempt, run.trace());
-    co_return QString();
+
+    const SteadyTime expiry = failedAt + Milliseconds(outcome.position.step().stateBefore(m_key)->ttlMs);
+    if (m_work.appearsIn(outcome.trace, expiry))
+        m_checks.remark(ProgramCheck::LateRenewal, StressText::tr("The work continues after a failed renewal"),
+            StressText::tr("A run whose renewals failed with errors went on with its work after the lock had expired."),
+            StressText::tr("Note the time of each successful renewal, and stop the work before that lease ends."));
 }
 
-bool KeyExamination::judgeOutage(
-    StepProxy::Failure failure, int earlierHolds, const ProgramStep& attempt, const ProgramTrace& run)
+bool KeyExamination::judgeOutage(const ScheduleOutcome& outcome)
 {
     constexpr ProgramCheck check = ProgramCheck::AcquireError;
+    const ProgramTrace& run = outcome.trace;
+    const ProgramStep& attempt = outcome.failed;
+    const int earlierHolds = outcome.position.earlierHolds;
     ProgramTrace outage = run.sinceRelease(m_key, attempt.sentAt());
     outage.steps = run.between(attempt.sentAt()).steps;
     const ProgramSteps work = earlierHolds == 0 && isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)
@@ -375,8 +386,9 @@ bool KeyExamination::judgeOutage(
         : ProgramSteps();
     const ProgramWork lines = earlierHolds == 0
         ? m_work
-        : *ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, earlierHolds);
-    const WorkSighting printed = m_exclusion.stopsWork() ? lines.after(outage, attempt.sentAt()) : WorkSighting();
+        : ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, earlierHolds).value_or(m_work);
+    const WorkSighting printed
+        = m_exclusion.stopsWork() ? lines.unlessOwed(lines.after(outage, attempt.sentAt()), run) : WorkSighting();
     const bool isPrinted = printed.kind == WorkSighting::Kind::Done;
     if (work.isEmpty() && !isPrinted) {
         if (printed.kind == WorkSighting::Kind::Absent)
@@ -392,10 +404,12 @@ bool KeyExamination::judgeOutage(
         return true;
     }
 
-    m_checks.noteFault(programA,
-        failure == StepProxy::Failure::ErrorReply
-            ? StressText::tr("The server starts replying to %1 with errors.")
-            : StressText::tr("The server becomes unreachable for %1, so PING fails too."));
+    if (outcome.position.outage == StepProxy::Failure::ErrorReply)
+        m_checks.noteFault(programA, StressText::tr("The server starts replying to %1 with errors."));
+    else if (outcome.position.outage == StepProxy::Failure::NoReply)
+        m_checks.noteFault(programA, StressText::tr("The server stops replying to %1."));
+    else
+        m_checks.noteFault(programA, StressText::tr("The server becomes unreachable for %1, so PING fails too."));
     m_checks.noteCommands(
         programA, StressText::tr("%1 tries to acquire the lock, and the command fails."), { attempt });
     if (isPrinted)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "lab/programs/keydaemonrun.h"
-#include "lab/programs/keyexclusion.h"
+#include "lab/programs/keyschedule.h"
 #include "lab/programs/scheduleverdict.h"
 
 namespace lockscope {
@@ -35,6 +35,7 @@ private:
     Task<SchedulePositions> runSchedule(SchedulePositions positions, bool isConfirmation);
     /// For a run that was refused at `attempt`, and that the lab may have had to end.
     void noteWaiter(const ProgramTrace& run, const ProgramStep& attempt);
+    void noteEarlyDeadline();
     void noteUnseenWrites();
     /// Whether holders write a key after the release that they have only read during the hold, unlike a refused run.
     [[nodiscard]] bool writesBackAfterRelease() const;
@@ -45,12 +46,13 @@ private:
     Task<QString> crashBeforeTtl();
     void judgeCrash(const ProgramStep& acquisition, const ProgramTrace& successor, bool isAged);
     Task<> signalWaiter();
-    Task<> checkOutages();
-    /// `hasWorked` is set if the program worked without its lock.
-    Task<QString> checkOutage(StepProxy::Failure failure, int earlierHolds, bool& hasWorked);
-    bool judgeOutage(StepProxy::Failure failure, int earlierHolds, const ProgramStep& attempt, const ProgramTrace& run);
+    Task<> checkOutages(bool isConfirmation);
+    /// Returns whether the program worked without its lock.
+    bool judgeOutage(const ScheduleOutcome& outcome);
+    void judgeOutageOfHolder(const ScheduleOutcome& outcome);
 
     KeyExclusion m_exclusion { *this };
+    KeySchedule m_schedule { *this, m_exclusion };
     KeyDaemonRun m_daemonRun { *this };
     std::optional<std::chrono::seconds> m_waiterDuration; ///< as in ProgramLock
 };

@@ -18,6 +18,8 @@ constexpr Milliseconds shortestOtherTtl { 5000 };
 constexpr Milliseconds waningTtl { 2000 };
 /// How much later than its model a run may act on what it has read.
 constexpr Milliseconds delayedReadMargin { 1500 };
+/// The lab waits this long for a client's own timeout, unless the user's duration is longer.
+constexpr Milliseconds replyPatience { 2000 };
 /// A run that has sent one command to the other holder this often only repeats itself.
 constexpr int repeatsOfWaiter = 3;
 
@@ -41,6 +43,27 @@ Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& ke
     const SteadyTime previous = position.model.stepsOn(key).constFirst().sentAt();
     const auto turn = std::chrono::ceil<Milliseconds>(from - previous) / (position.repeats + 1);
     return std::max(time, turn + delayedReadMargin);
+}
+
+/// A short number in a hash may be the depth of a hold, or may only count waiters.
+bool changesCount(const ProgramStep& step, const ProgramKey& key)
+{
+    return step.changes(key) && step.stateAfter(key) && step.stateAfter(key)->numbers != step.stateBefore(key)->numbers;
+}
+
+bool removesAnyOf(const ProgramStep& step, const ProgramKeys& keys)
+{
+    return std::ranges::any_of(keys, [&step](const ProgramKey& key) {
+        return step.releases(key)
+            || (step.mayDelete.contains(key) && !step.mayCompare && !step.isQueued && step.hasWritten());
+    });
+}
+
+/// Whether the run's next attempt starts the later hold of `position`. Tasks that share a lock retry unpredictably.
+bool startsHoldOf(const SchedulePosition& position, const ProgramTrace& run, const ProgramKey& key)
+{
+    return position.model.start == LockStart::Free && position.earlierHolds > 0 && position.step().acquires(key)
+        && run.acquisitionsOf(key).size() == position.earlierHolds && !run.stepsOn(key).constLast().stateAfter(key);
 }
 
 } // namespace
@@ -78,7 +101,7 @@ Task<SchedulePositions> KeySchedule::findPositions()
             m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
-    co_return positions + tokenReadsBefore(positions) + besideLongerLocks(positions);
+    co_return positions + indirectPositions(positions) + besideLongerLocks(positions);
 }
 
 // A command on two locks may check only the one that expires later.
@@ -99,26 +122,34 @@ SchedulePositions KeySchedule::besideLongerLocks(SchedulePositions writes) const
     return writes;
 }
 
-// A run that fetches its token from a shared key gets the next holder's, if the lock has passed by then.
-SchedulePositions KeySchedule::tokenReadsBefore(const SchedulePositions& writes) const
+// A command that does not name the lock may still find it, fetch its token, or remove its holder's sign of life. Such
+// a position has the role of the next command on the lock.
+SchedulePositions KeySchedule::indirectPositions(const SchedulePositions& direct) const
 {
-    SchedulePositions reads;
-    QByteArray read;
-    for (const ProgramStep& step : m_hold.steps) {
-        const auto isStep = [&step](const SchedulePosition& write) { return write.step().sentAt() == step.sentAt(); };
-        if (m_hold.readsCopyOfToken(step, m_twin))
-            read = step.shape;
-        if (!step.names(m_key) || read.isEmpty())
+    const ProgramTrace& model = m_context.second;
+    const ProgramHold hold = ProgramHold::of(model, m_key);
+    const SchedulePositions onLock = commandsOfModel(model, m_key);
+    SchedulePositions positions;
+    QHash<QByteArray, int> sent;
+    QSet<QByteArray> known;
+    for (qsizetype i = 0; i < model.steps.size(); ++i) {
+        const ProgramStep& step = model.steps[i];
+        const int repeats = sent[step.shape]++;
+        const bool listsKeys = step.name() == "KEYS" || (step.name() == "SCAN" && step.isKey("0"));
+        const bool needsOwnLock
+            = hold.readsCopyOfToken(step, m_twin) || removesAnyOf(step, m_exclusion.otherHolder().signsOfLife());
+        if (step.names(m_key) || (!listsKeys && !needsOwnLock))
             continue;
 
-        if (const SchedulePosition* const write = findWhere(writes, isStep); write && write->isRequired) {
-            reads += *write;
-            reads.last().tokenRead = read;
-            reads.last().isRequired = false;
-        }
-        read.clear();
+        const SchedulePosition* const found = findWhere(onLock, [i](const auto& other) { return other.index > i; });
+        const SchedulePosition next = found ? *found : SchedulePosition { .role = CommandRole::Release };
+        const bool isFree = !found || next.role == CommandRole::Attempt;
+        const bool canPass = isFree ? listsKeys : containsBy(direct, next.verb, &SchedulePosition::verb);
+        if (canPass && !known.contains(step.shape + next.verb))
+            positions.append({ model, i, step.shape, repeats, next.earlierHolds, next.role });
+        known.insert(step.shape + next.verb);
     }
-    return reads;
+    return positions;
 }
 
 QList<ProgramTrace> KeySchedule::takeovers() const
@@ -129,22 +160,49 @@ QList<ProgramTrace> KeySchedule::takeovers() const
     });
 }
 
-Task<> KeySchedule::failTakeovers()
+// Clients report each kind of failure in another way, and a program may handle only one.
+SchedulePositions KeySchedule::outages(bool isThorough) const
 {
+    SchedulePositions positions;
+    const auto add = [&positions](SchedulePosition position, StepProxy::Failure failure, bool isRequired) {
+        position.outage = failure;
+        position.isRequired = isRequired;
+        positions.append(position);
+    };
+    const auto takes = [this](const SchedulePosition& position) {
+        return position.role == CommandRole::Attempt && position.step().storesValue(m_key);
+    };
+
+    const int testedHolds = m_hold.hasExited || m_plan.isSynchronous ? holdsTestedAlike : 1;
+    const SchedulePositions holds = itemsWhere(commandsOfModel(m_context.second, m_key), takes).mid(0, testedHolds);
+    add(holds.first(), StepProxy::Failure::LostCommand, true);
+    for (int i = 0; i < holds.size(); ++i) {
+        if (i == 0 || ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, i))
+            add(holds[i], StepProxy::Failure::ErrorReply, true);
+    }
+    if (m_exclusion.stopsWork() && !m_context.otherServers.areSeen())
+        add(holds.first(), StepProxy::Failure::NoReply, true);
+    if (!isThorough)
+        return positions;
+
     for (const SchedulePositions all = schedulePositionsOf(takeovers(), m_key);
          const SchedulePosition& position : all) {
-        if (position.earlierHolds > 0 || !position.step().storesValue(m_key) || !hasSpareRuns())
-            continue;
-        ProgramRun run(m_context, m_plan);
-        if (!co_await runUpTo(run, position))
-            continue;
-
-        run.fail(StepProxy::Failure::ErrorReply);
-        const SteadyTime failedAt = run.step().sentAt();
-        co_await run.finish([this](const ProgramStep& step) { return step.storesValue(m_key); });
-        if (const WorkSighting work = m_work.after(run.trace(), failedAt); work.lacksExcuse())
-            m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
+        if (position.earlierHolds == 0 && takes(position))
+            add(position, StepProxy::Failure::ErrorReply, false);
     }
+
+    const auto keepsWorkProtected = [this](const SchedulePosition& renewal) {
+        const SnapshotKey* const held = renewal.step().stateBefore(m_key);
+        const Milliseconds left(held ? held->ttlMs : -1);
+        const bool isFinite = renewal.model.exitCode || renewal.model.triggerEndedAt;
+        return renewal.role == CommandRole::Renewal && left.count() >= 0 && left <= m_context.budget.overtime
+            && m_work.appearsIn(
+                renewal.model, renewal.step().sentAt() + (isFinite && m_hold.isReleased() ? left : Milliseconds(0)));
+    };
+    const SchedulePositions usual = schedulePositionsOf({ m_context.second, longestRun() }, m_key);
+    if (const SchedulePosition* const renewal = findWhere(usual, keepsWorkProtected))
+        add(*renewal, StepProxy::Failure::ErrorReply, false);
+    return positions;
 }
 
 void KeySchedule::addModel(const ProgramTrace& trace)
@@ -250,7 +308,7 @@ Task<QList<ScheduleOutcome>> KeySchedule::run(SchedulePositions positions)
     QList<ScheduleOutcome> outcomes;
     for (const SchedulePosition& position : std::as_const(positions)) {
         const MissableSchedule schedule = [this, &position, &outcomes] { return meet(position, outcomes); };
-        const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin;
+        const bool isEssential = position.earlierHolds <= 2 && !position.decay && !position.origin && !position.outage;
         const bool isAffordable = isEssential || hasSpareRuns();
         if (position.isRequired && (isAffordable || !position.decay)) {
             co_await repeatMissedRuns(*this, position.check(), schedule);
@@ -320,7 +378,8 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
     const ProgramTrace& trace = run.trace();
     const auto isAlike = [&](const ProgramStep& step) {
         const bool followsSignal = trace.signaledAt && step.sentAt() > *trace.signaledAt;
-        return step.names(m_key) && step.verbOn(m_key) == position.verb && followsSignal == position.followsSignal();
+        return (step.names(m_key) ? step.verbOn(m_key) : step.shape) == position.verb
+            && followsSignal == position.followsSignal();
     };
     qsizetype counted = 0;
     int repeats = 0;
@@ -334,11 +393,7 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
             else
                 run.continueUntil(steadyNow() + timeToReach);
         }
-        if (!position.tokenRead.isEmpty())
-            return step.shape == position.tokenRead
-                && trace.stepsOn(m_key).size() + 1
-                == position.model.between(SteadyTime::min(), position.step().sentAt()).stepsOn(m_key).size();
-        return !step.isQueued && isAlike(step) && repeats == position.repeats;
+        return !step.isQueued && isAlike(step) && (repeats == position.repeats || startsHoldOf(position, trace, m_key));
     };
     co_return co_await run.runUpTo(isDue);
 }
@@ -348,6 +403,12 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     ProgramRun run(m_context, m_plan);
     if (!co_await runUpTo(run, position))
         co_return untestedWriteText(m_checks, position.step()) + u' ' + missedRunText(run.trace(), m_context.secrets);
+    if (position.outage) {
+        const ProgramStep failed = run.step();
+        co_await cutOff(run, position);
+        outcomes.append({ .position = position, .trace = run.trace(), .failed = failed });
+        co_return QString();
+    }
     if (position.role != CommandRole::Attempt && !position.keepsOtherKeys)
         co_await decay(run, position.decay.value_or(LockStart::Lost));
 
@@ -368,6 +429,28 @@ Task<QString> KeySchedule::meet(SchedulePosition position, QList<ScheduleOutcome
     m_context.scheduledWrites[m_key].insert(outcome.trace.writesOn(m_key, outcome.metStep().sentAt()));
     outcomes.append(outcome);
     co_return QString();
+}
+
+// Other commands still pass, because the work may need them.
+Task<> KeySchedule::cutOff(ProgramRun& run, SchedulePosition position)
+{
+    if (position.outage == StepProxy::Failure::NoReply) {
+        const SteadyTime end
+            = steadyNow() + std::max(replyPatience, m_plan.duration.value_or(replyPatience)) + m_work.delay();
+        run.continueUntil(end);
+        run.endBy(end);
+    } else if (position.role == CommandRole::Renewal) {
+        run.continueUntil(
+            steadyNow() + Milliseconds(position.step().stateBefore(m_key)->ttlMs) + timeToFollow(position, m_key));
+    }
+
+    while (co_await run.next()) {
+        const ProgramStep& step = run.step();
+        if (!step.isQueued && (step.names(m_key) || step.name() == "PING"))
+            run.fail(*position.outage);
+        else
+            co_await run.pass();
+    }
 }
 
 Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
@@ -413,6 +496,10 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
             co_return false;
         if (isOnKey && !outcome.harm && step.harms(m_key))
             outcome.harm = run.trace().steps.size() - 1;
+        const bool mayHarm = removesAnyOf(step, m_exclusion.otherHolder().signsOfLife())
+            || (!hasAttempted && changesCount(step, m_key));
+        if (mayHarm && !outcome.harm && !position.meetsWaningLock)
+            outcome.sideEffect = step;
 
         // What follows the harm matters only if it shows whether an attempt took the lock for its own.
         outcome.isWaiting = isOnKey && hasAttempted && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp;

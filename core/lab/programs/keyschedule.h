@@ -25,15 +25,16 @@ public:
     [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
     /// The runs of findPositions() that found another holder's lock at first, and then took it.
     [[nodiscard]] QList<ProgramTrace> takeovers() const;
-    /// Repeats each of them with an error reply to the command that took the lock.
-    Task<> failTakeovers();
+    /// The positions for errors: the acquisition of each hold that prints work, and with `isThorough`, a missing reply,
+    /// each takeover and the first renewal.
+    [[nodiscard]] SchedulePositions outages(bool isThorough) const;
 
 private:
     /// Returns what repeatMissedRuns() expects.
     Task<QString> offer(LockStart start);
     Task<> offerDecays(SchedulePositions usual);
     [[nodiscard]] bool hasSpareRuns() const { return m_context.runs < m_context.budget.runs / 2; }
-    [[nodiscard]] SchedulePositions tokenReadsBefore(const SchedulePositions& writes) const;
+    [[nodiscard]] SchedulePositions indirectPositions(const SchedulePositions& direct) const;
     [[nodiscard]] SchedulePositions besideLongerLocks(SchedulePositions writes) const;
     void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
@@ -44,6 +45,7 @@ private:
     Task<> decay(ProgramRun& run, LockStart state);
     /// Returns what repeatMissedRuns() expects.
     Task<QString> meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes);
+    Task<> cutOff(ProgramRun& run, SchedulePosition position);
     /// Returns false if the other holder's lock may have expired during a command.
     Task<bool> follow(ProgramRun& run, ScheduleOutcome& outcome);
 

@@ -18,7 +18,7 @@ constexpr qint64 laterCount = 1000;
 
 const QRegularExpression& wholeNumberPattern()
 {
-    static const QRegularExpression number(QStringLiteral(R"((?<![[:alnum:]$*])(?<!\d\.)\d{1,9}(?![[:alnum:]]))"));
+    static const QRegularExpression number(QStringLiteral(R"((?<![[:alnum:]$*])(?<!\d\.)0*\d{1,9}(?![[:alnum:]]))"));
     return number;
 }
 
@@ -44,7 +44,7 @@ QByteArray withLiveProcess(QByteArray value, const SnapshotKey& other)
 }
 
 /// The numbers that the server has counted for the run. They repeat in the lab, which deletes the counters.
-QSet<QString> countsOfHold(const ProgramHold& hold)
+QSet<qint64> countsOfHold(const ProgramHold& hold)
 {
     QByteArrayList texts;
     for (const ProgramStep& step : hold.earlier) {
@@ -57,18 +57,18 @@ QSet<QString> countsOfHold(const ProgramHold& hold)
             texts += state.name == hold.key.name ? QByteArrayList() : state.parts;
     }
 
-    QSet<QString> counts;
+    QSet<qint64> counts;
     for (const QRegularExpressionMatch& match : wholeNumberPattern().globalMatch(QString::fromLatin1(texts.join(' '))))
-        counts.insert(match.captured());
+        counts.insert(match.captured().toLongLong());
     return counts;
 }
 
-QByteArray withLaterCounts(QByteArray value, const QSet<QString>& counts)
+QByteArray withLaterCounts(QByteArray value, const QSet<qint64>& counts)
 {
     for (const QRegularExpressionMatch& match : wholeNumberPattern().globalMatch(QString::fromLatin1(value))) {
-        if (counts.contains(match.captured()))
+        if (const qint64 count = match.captured().toLongLong(); counts.contains(count))
             return value.replace(match.capturedStart(), match.capturedLength(),
-                QByteArray::number(match.captured().toLongLong() + laterCount));
+                QByteArray::number(count + laterCount).rightJustified(match.capturedLength(), '0'));
     }
     return value;
 }
@@ -170,7 +170,7 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
         shift += lastingLease;
 
     const bool changesHost = isScheduled && isNamedAfterHost();
-    const QSet<QString> counts = countsOfHold(m_hold) & countsOfHold(m_twin);
+    const QSet<qint64> counts = countsOfHold(m_hold) & countsOfHold(m_twin);
     const ProgramSandbox::ValueChange refresh = [&](const QByteArray& old) {
         const QByteArray value = withMovedTimes(withLiveProcess(withLaterCounts(old, counts), m_twin.token()), shift);
         return changesHost ? withOtherHostName(value) : value;

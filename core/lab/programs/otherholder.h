@@ -27,6 +27,7 @@ public:
     [[nodiscard]] QList<LockStart> startsFor(const ProgramTrace& refused) const;
     /// Whether only the host name tells the program's holders apart.
     [[nodiscard]] bool isNamedAfterHost() const;
+    [[nodiscard]] const ProgramKeys& signsOfLife() const { return m_signsOfLife; }
 
     /// Writes the keys of a live holder. A lock that has a TTL gets at least `shortestTtl`. `usual` is the lock in an
     /// undisturbed run. It lends its TTL, and also its value if holders share that value but not their first one.

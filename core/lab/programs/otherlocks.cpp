@@ -85,6 +85,21 @@ bool acquiresNewLock(const ProgramTrace& trace, const ProgramKeys& usual)
     });
 }
 
+ProgramKeys plainlyHeldKeys(const ProgramTrace& trace)
+{
+    const ProgramKeys created = trace.createdKeys();
+    QSet<ProgramKey> written;
+    ProgramKeys held;
+    for (const ProgramStep& step : trace.steps) {
+        held += itemsWhere(step.mayDelete, [&written](const ProgramKey& key) { return written.contains(key); });
+        if (const ProgramKey key = step.keys.value(0);
+            !step.isConditional && step.mayDelete.isEmpty() && step.hasWritten() && hasLockName(key))
+            written.insert(key);
+    }
+    return itemsWhere(
+        held.mid(0, mostComparedKeys), [&created](const ProgramKey& key) { return !created.contains(key); });
+}
+
 std::optional<UnseenLock> findUnseenLock(const ProgramTrace& trace)
 {
     const ProgramKeys visible = trace.acquiredKeys();

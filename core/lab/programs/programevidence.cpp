@@ -297,17 +297,22 @@ ProgramSteps ProgramTrace::acquisitionsOf(const ProgramKey& key) const
     return itemsWhere(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
 }
 
-// A short token can look like an option, but it also appears in the run's attempt.
+// A short token can look like an option, but it also appears in the run's attempt, or the server has counted it.
 ProgramWrites ProgramTrace::writesOn(const ProgramKey& key, SteadyTime from) const
 {
     const ProgramSteps all = itemsWhere(steps, [&key](const ProgramStep& step) { return step.mayWrite(key); });
     const auto* const attempt
         = findWhere(all, [](const ProgramStep& step) { return step.isConditional || step.followsRead; });
     ProgramWrites writes;
+    std::optional<QByteArray> counted;
     QByteArrayList ofAttempt = attempt ? attempt->options() : QByteArrayList();
     for (const ProgramStep& step : all) {
         ofAttempt = attempt && step.shape == attempt->shape ? step.options() : ofAttempt;
-        const auto isOption = [&](const QByteArray& word) { return word.size() <= 1 || !ofAttempt.contains(word); };
+        if (step.acquires(key) && !step.words().contains(step.stateAfter(key)->parts.first()))
+            counted = step.stateAfter(key)->parts.first();
+        const auto isOption = [&](const QByteArray& word) {
+            return word != counted && (word.size() <= 1 || !ofAttempt.contains(word));
+        };
         if (step.sentAt() >= from && !step.setsFirstTtl(key))
             writes.insert(step.verbOn(key) + itemsWhere(step.options(), isOption).join(' '), step);
     }

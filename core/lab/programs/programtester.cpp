@@ -165,6 +165,8 @@ Task<> ProgramTester::test(Trial& trial)
         if (isProgramsOwnKey(m_config, key))
             noteUntestedWrites(context, key);
     }
+    if (hasOwnLock())
+        notePlainLocks();
 
     m_unexaminedKeys = keys.mid(examined.size());
     if (!m_unexaminedKeys.isEmpty()) {
@@ -366,6 +368,26 @@ void ProgramTester::noteUntestedWrites(const ProgramContext& context, const Prog
                     "The program sends it only after an error or in another rare case, when another run may hold %1.")
                       .arg(programKeyText(key.name));
     }
+}
+
+// A tested lock must not hide another one. A key that is named after a tested lock is only a note about its holder.
+void ProgramTester::notePlainLocks()
+{
+    const auto isOtherLock = [this](const ProgramKey& key) {
+        const auto isNamesake = [&key](const ProgramKey& lock) { return key.name.startsWith(lock.name); };
+        return isSelectedProgramKey(m_config, key) && isProgramsOwnKey(m_config, key)
+            && std::ranges::none_of(m_locks, isNamesake);
+    };
+    const ProgramKeys keys = itemsWhere(plainlyHeldKeys(m_first), isOtherLock);
+    if (keys.isEmpty())
+        return;
+
+    ProgramChecks found(keys.first().name, std::nullopt);
+    found.remark(ProgramCheck::Exclusion, StressText::tr("The key may be a lock that excludes nobody"),
+        StressText::tr("The program takes this key with a write that refuses no run, so the key was not tested."),
+        StressText::tr("If the key is a lock or a part of one, check and take it in one script or with SET NX."));
+    m_report.checks.removeIf([&keys](const LockCheck& check) { return check.key == keys.first().name; });
+    m_report.checks += found.results();
 }
 
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.

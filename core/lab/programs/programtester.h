@@ -34,6 +34,7 @@ private:
     void adoptFirstRun(const ProgramTrace& trace);
     void planLaterRuns(ProgramContext& context) const;
     void noteUntestedWrites(const ProgramContext& context, const ProgramKey& key);
+    void notePlainLocks();
     void noteUntestedGroups();
     /// For a possible lock of the program of whose group no key has proved to be a lock.
     void noteUntestedKey(const ProgramKey& key);

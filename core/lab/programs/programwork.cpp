@@ -125,9 +125,25 @@ std::optional<ProgramWork> ProgramWork::ofLaterHold(
     const ProgramSteps others = second.acquisitionsOf(key);
     if (std::min(some.size(), others.size()) <= earlierHolds)
         return std::nullopt;
-    const ProgramWork work(first.sinceRelease(key, some[earlierHolds].sentAt()),
+    ProgramWork work(first.sinceRelease(key, some[earlierHolds].sentAt()),
         second.sinceRelease(key, others[earlierHolds].sentAt()), key);
+    if (const qsizetype signs = work.countSigns(second); signs % others.size() == 0)
+        work.m_signsOfEarlierHolds = signs / others.size() * earlierHolds;
     return work.isKnown() && !work.followsRelease() ? std::optional(work) : std::nullopt;
+}
+
+qsizetype ProgramWork::countSigns(const ProgramTrace& trace) const
+{
+    return std::ranges::count_if(
+        trace.lines, [this](const auto& line) { return line.matchesWork && m_signs.contains(line.wording()); });
+}
+
+// A logger may print late, and another task of the run may still be at work.
+WorkSighting ProgramWork::unlessOwed(WorkSighting sighting, const ProgramTrace& run) const
+{
+    if (sighting.lacksExcuse() && countSigns(run) <= m_signsOfEarlierHolds)
+        sighting.kind = WorkSighting::Kind::Unclear;
+    return sighting;
 }
 
 void ProgramWork::learnSigns(const ProgramLines& first, const ProgramLines& second)

@@ -49,6 +49,8 @@ public:
     [[nodiscard]] WorkSighting after(const ProgramTrace& trace, SteadyTime since) const;
     /// For a run whose `attempt` met another run's value.
     [[nodiscard]] WorkSighting afterRefusal(const ProgramTrace& trace, const ProgramStep& attempt) const;
+    /// For a later hold: Unclear if the whole `run` printed no more work than its earlier holds account for.
+    [[nodiscard]] WorkSighting unlessOwed(WorkSighting sighting, const ProgramTrace& run) const;
     /// Whether the run printed any of the holders' lines of work between these times.
     [[nodiscard]] bool appearsIn(
         const ProgramTrace& trace, SteadyTime from = SteadyTime::min(), SteadyTime to = SteadyTime::max()) const;
@@ -63,6 +65,7 @@ private:
 
     void learnSigns(const ProgramLines& first, const ProgramLines& second);
     void learnCourse(const ProgramTrace& trace, const ProgramHold& hold);
+    [[nodiscard]] qsizetype countSigns(const ProgramTrace& trace) const;
     [[nodiscard]] ProgramLines signsAfter(const ProgramTrace& trace, SteadyTime since) const;
     [[nodiscard]] WorkSighting withoutSign(const ProgramTrace& trace, SteadyTime since) const;
     [[nodiscard]] bool takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;
@@ -72,6 +75,7 @@ private:
     QSet<QString> m_wordingsOfHold; ///< of the holders' other lines, if the work follows the release
     QSet<QString> m_usualMatches; ///< the wordings of all matching lines of a holder
     QSet<QString> m_lockReports; ///< the wordings that only report an acquisition or a release
+    qsizetype m_signsOfEarlierHolds = 0; ///< known only if each hold prints the same number
     SteadyTime::duration m_delay {};
     bool m_mayPrecedeReply = false;
     bool m_followsRelease = false;

@@ -24,7 +24,37 @@ CommandRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key,
     return step.changes(key) || step.mayRenew.contains(key) ? CommandRole::Renewal : CommandRole::Read;
 }
 
-/// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
+/// Whether a holder's command needs another test after an unusual start. A takeover may change the arguments of a
+/// script, and a run that has lost its lock may ignore the refusal of its next attempt.
+bool mayDifferAfterStart(const SchedulePosition& position)
+{
+    const bool isAttempt = position.role == CommandRole::Attempt;
+    if (position.index == position.model.decayedAt)
+        return position.meetsWaningLock;
+    return position.origin ? isAttempt && position.step().isConditional : !isAttempt && position.step().mayCompare;
+}
+
+/// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
+QByteArray holdOfPosition(const SchedulePosition& position, int holds)
+{
+    const ProgramTrace& model = position.model;
+    const bool isFinite = (model.exitCode || model.triggerEndedAt) && !model.signaledAt;
+    const int hold = position.earlierHolds + (position.role == CommandRole::Attempt ? 1 : 0);
+    return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
+}
+
+/// Whether the command ends a series of equal renewals in a finite run, and the run then does something else.
+bool isLastRenewalBeforeWork(const SchedulePosition& position, const SchedulePosition* next, const ProgramKey& key)
+{
+    const ProgramTrace& model = position.model;
+    const SteadyTime until = next ? next->step().sentAt() : SteadyTime::max();
+    return position.role == CommandRole::Renewal && model.start == LockStart::Free && model.hasFinished()
+        && !model.signaledAt && (!next || next->verb != position.verb)
+        && !model.between(position.step().sentAt(), until).activityBeside(key).isEmpty();
+}
+
+} // namespace
+
 SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key)
 {
     const std::optional<ProgramHold> hold
@@ -60,37 +90,6 @@ SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& k
     }
     return positions;
 }
-
-/// Whether a holder's command needs another test after an unusual start. A takeover may change the arguments of a
-/// script, and a run that has lost its lock may ignore the refusal of its next attempt.
-bool mayDifferAfterStart(const SchedulePosition& position)
-{
-    const bool isAttempt = position.role == CommandRole::Attempt;
-    if (position.index == position.model.decayedAt)
-        return position.meetsWaningLock;
-    return position.origin ? isAttempt && position.step().isConditional : !isAttempt && position.step().mayCompare;
-}
-
-/// The same for all holds that need no test of their own. A daemon's holds are mostly the turns of a loop.
-QByteArray holdOfPosition(const SchedulePosition& position, int holds)
-{
-    const ProgramTrace& model = position.model;
-    const bool isFinite = (model.exitCode || model.triggerEndedAt) && !model.signaledAt;
-    const int hold = position.earlierHolds + (position.role == CommandRole::Attempt ? 1 : 0);
-    return '@' + QByteArray::number(isFinite && hold == holds ? hold : std::min(hold, isFinite ? holdsTestedAlike : 2));
-}
-
-/// Whether the command ends a series of equal renewals in a finite run, and the run then does something else.
-bool isLastRenewalBeforeWork(const SchedulePosition& position, const SchedulePosition* next, const ProgramKey& key)
-{
-    const ProgramTrace& model = position.model;
-    const SteadyTime until = next ? next->step().sentAt() : SteadyTime::max();
-    return position.role == CommandRole::Renewal && model.start == LockStart::Free && model.hasFinished()
-        && !model.signaledAt && (!next || next->verb != position.verb)
-        && !model.between(position.step().sentAt(), until).activityBeside(key).isEmpty();
-}
-
-} // namespace
 
 SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "lab/checks/stepproxy.h"
 #include "lab/programs/programchecks.h"
 
 namespace lockscope {
@@ -12,7 +13,7 @@ enum class CommandRole : quint8 { Attempt, Read, Renewal, Release };
 struct SchedulePosition {
     ProgramTrace model {}; ///< a run that no live holder kept from the lock
     qsizetype index = 0; ///< in the steps of the model
-    QByteArray verb {}; ///< see ProgramStep::verbOn()
+    QByteArray verb {}; ///< see ProgramStep::verbOn(); the shape of a command that does not name the lock
     int repeats = 0; ///< how often the model had sent the verb; since its signal, if followsSignal()
     int earlierHolds = 0; ///< acquisitions before the command
     CommandRole role = CommandRole::Attempt;
@@ -22,14 +23,15 @@ struct SchedulePosition {
     bool meetsWaningLock = false; ///< little of the other holder's TTL is left
     std::optional<LockStart> decay {}; ///< the lock gets into this state instead of passing to another holder
     std::shared_ptr<const SchedulePosition> origin {}; ///< where the lock of the model decayed; null if it did not
-    QByteArray tokenRead {}; ///< if not empty, the lock already passes before the preceding read of this shape
+    std::optional<StepProxy::Failure> outage {}; ///< nobody gets the lock, but all commands on it fail from here on
 
     [[nodiscard]] const ProgramStep& step() const { return model.steps[index]; }
     [[nodiscard]] bool followsSignal() const { return model.signaledAt && step().sentAt() > *model.signaledAt; }
     [[nodiscard]] ProgramCheck check() const
     {
         const ProgramCheck late = role == CommandRole::Release ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
-        return role == CommandRole::Attempt ? ProgramCheck::Exclusion : late;
+        const ProgramCheck early = outage ? ProgramCheck::AcquireError : ProgramCheck::Exclusion;
+        return role == CommandRole::Attempt ? early : late;
     }
 };
 using SchedulePositions = QList<SchedulePosition>;
@@ -37,17 +39,21 @@ using SchedulePositions = QList<SchedulePosition>;
 /// Later holds of a run are tested only if they differ from these, or if they are its last.
 inline constexpr int holdsTestedAlike = 6;
 
+/// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
+[[nodiscard]] SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key);
 /// The distinct commands of the runs on `key`. Equal commands are distinct if they differ in their hold, their options,
 /// their effect, the preceding command, or in whether the key had a TTL. The undisturbed runs come first,
 /// and have acquired the key.
 [[nodiscard]] SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key);
 
-/// A run that met the other holder. A value.
+/// A run that met the other holder, or an outage. A value.
 struct ScheduleOutcome {
     SchedulePosition position {};
     ProgramTrace trace {};
     qsizetype met = 0; ///< the first step of `trace` that found the other holder's lock
     std::optional<qsizetype> harm {}; ///< the first step that changed it
+    std::optional<ProgramStep> sideEffect {}; ///< a step that changed only a count or a sign of life of that holder
+    ProgramStep failed {}; ///< the first command of an outage, which is not in `trace`
     bool isWaiting = false; ///< the lab ended the run, because it only repeated itself
 
     [[nodiscard]] const ProgramStep& metStep() const { return trace.steps[met]; }

@@ -66,6 +66,14 @@ bool omitsRenewal(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& 
         && !containsBy(outcome.trace.steps.mid(outcome.met), usual.first().shape, &ProgramStep::shape);
 }
 
+/// A hash usually names a thread, which serves one request at a time.
+bool reusesTokenInRequests(const ProgramTrace& run, const ProgramKey& key)
+{
+    const ProgramSteps holds = run.between(run.triggeredAt.value_or(SteadyTime::max())).acquisitionsOf(key);
+    return holds.size() > 1 && holds[0].stateAfter(key)->type == "string"
+        && holds[0].stateAfter(key)->dump == holds[1].stateAfter(key)->dump;
+}
+
 QString cleanupText() { return StressText::tr("The command may only clean up a key that has expired."); }
 
 } // namespace
@@ -104,6 +112,10 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
     SchedulePositions failed;
     for (const ScheduleOutcome& outcome : outcomes) {
         noteRejection(outcome.position.check(), outcome);
+        if (outcome.sideEffect)
+            excuse(outcome.position.check(), *outcome.sideEffect,
+                StressText::tr(
+                    "The command changed only a count in the lock, or a key that shows that its holder is alive."));
 
         // A command that does harm whenever it meets the other holder is blamed in its own run.
         const ScheduleOutcome* const direct = outcome.harm ? directMeetingOf(outcome, outcomes, m_key) : nullptr;
@@ -166,7 +178,8 @@ void ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
         ? ProgramWork::ofLaterHold(m_context.first, m_context.second, m_key, earlierHolds)
         : (m_exclusion.stopsWork() ? std::optional(m_work) : std::nullopt);
     const ProgramTrace part = outcome.trace.sinceRelease(m_key, outcome.metStep().sentAt());
-    const WorkSighting sighting = work ? work->afterRefusal(part, outcome.metStep()) : WorkSighting();
+    const WorkSighting sighting
+        = work ? work->unlessOwed(work->afterRefusal(part, outcome.metStep()), outcome.trace) : WorkSighting();
     if (sighting.kind == WorkSighting::Kind::Done)
         m_exclusion.convictOfWork(outcome.metStep(), sighting);
     else if (sighting.lacksExcuse())
@@ -195,13 +208,18 @@ void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
                     : StressText::tr("Only the host name tells holders apart, so two instances on one host can change "
                                      "each other's lock."),
             StressText::tr("Add a random part to the token for each acquisition."));
+    else if (reusesTokenInRequests(m_context.second, m_key) && !std::exchange(m_hasNotedToken, true))
+        m_checks.remark(check, StressText::tr("Holders can share a token"),
+            StressText::tr(
+                "The service writes the same token in each hold, so one request can change the lock of another."),
+            StressText::tr("Add a random part to the token for each acquisition."));
     else
         m_checks.pass(check);
 }
 
-void ScheduleVerdict::excuse(ProgramCheck check, const ScheduleOutcome& outcome, const QString& explanation)
+void ScheduleVerdict::excuse(ProgramCheck check, const ProgramStep& harm, const QString& explanation)
 {
-    const QString command = m_checks.commandsText({ outcome.harmfulStep() });
+    const QString command = m_checks.commandsText({ harm });
     m_checks.block(check,
         StressText::tr("The command [%1] changed %2 while another holder had it, so %3 is undecided.")
                 .arg(command, m_checks.keyText(), ProgramChecks::nameOf(check))
@@ -240,8 +258,7 @@ void ScheduleVerdict::judgeHarmOfAttempt(const ScheduleOutcome& outcome)
     const bool mayBeCache
         = start == LockStart::Free && outcome.position.earlierHolds == 0 && sighting.kind != WorkSighting::Kind::Done;
     if (mayBeCache || acquiresNewLock(outcome.trace, m_context.createdKeys))
-        return excuse(
-            check, outcome, StressText::tr("Another lock may protect this command, or the key may be a cache."));
+        return excuse(check, harm, StressText::tr("Another lock may protect this command, or the key may be a cache."));
 
     if (const std::optional<ProgramStep> read = stepBeforeMeeting(outcome, m_key))
         m_checks.noteCommands(programA,
@@ -272,16 +289,24 @@ void ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
     const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= *m_hold.ttl();
     const bool mayBeRepair = harm.stateBefore(m_key)->ttlMs < 0 && hasRead;
     if (isOnlyCleanedUp())
-        return excuse(check, outcome, cleanupText());
+        return excuse(check, harm, cleanupText());
     if (hasOutwaitedTtl || mayBeRepair || !(isUnconditional || (isHoldersCode && !takesOver)))
-        return excuse(check, outcome, StressText::tr("The refused run may have found that holder dead."));
+        return excuse(check, harm, StressText::tr("The refused run may have found that holder dead."));
 
     m_checks.noteAcquisition(programA, m_hold.acquisition);
-    m_checks.noteRefusal(programB, outcome.metStep());
-    if (outcome.harm != outcome.met)
-        m_checks.noteCommands(programB, StressText::tr("%1 sends further commands."), { harm });
+    const bool isRefused = ProgramTrace { outcome.trace.steps.first(*outcome.harm + 1) }.find(m_hold.attemptShape());
+    if (isRefused)
+        m_checks.noteRefusal(programB, outcome.metStep());
+    if (!isRefused || outcome.harm != outcome.met)
+        m_checks.noteCommands(programB,
+            isRefused ? StressText::tr("%1 sends further commands.") : StressText::tr("%1's command arrives."),
+            { harm });
     m_checks.noteWait(harmText(harm.harmToHolder(m_key)).arg(checkClientName(programA)));
-    m_checks.convict(check, harm.releases(m_key) ? Mistake::ReleasesAfterRefusal : Mistake::AttemptHarmsHolder);
+    const MistakeText early { StressText::tr(
+                                  "The program changes another holder's lock before it tries to acquire it."),
+        StressText::tr("Do not clean up locks, and let their TTL remove those of crashed holders.") };
+    m_checks.convict(check, harm.releases(m_key) ? Mistake::ReleasesAfterRefusal : Mistake::AttemptHarmsHolder,
+        isRefused ? MistakeText() : early);
 }
 
 bool ScheduleVerdict::isLease() const
@@ -353,15 +378,15 @@ void ScheduleVerdict::judgeLateHarm(const ScheduleOutcome& outcome, const QList<
     if (lastsWholeTtl && isNamedAfterPeriod(m_key.name, ttl, QDateTime::currentDateTime()))
         m_checks.skip(check, StressText::tr("The key is named after a period that ends before its TTL."));
     else if (isOnlyCleanedUp())
-        excuse(check, outcome, cleanupText());
+        excuse(check, harm, cleanupText());
     else if (direct && !isRelease && !isLease() && !keepsOwnerName(direct->position.step(), m_hold))
-        excuse(check, outcome, StressText::tr("The command may store a result, but work follows it."));
+        excuse(check, harm, StressText::tr("The command may store a result, but work follows it."));
     else if (outcome.position.keepsOtherKeys)
-        excuse(check, outcome,
+        excuse(check, harm,
             StressText::tr("The run still had a lock with a longer TTL, which protects the command only if every "
                            "holder takes it."));
     else if (harm.mayReadClock)
-        excuse(check, outcome, StressText::tr("The result may depend on the time that the lab skipped."));
+        excuse(check, harm, StressText::tr("The result may depend on the time that the lab skipped."));
     else
         convictOfLateHarm(check, outcome, outcomes);
 }

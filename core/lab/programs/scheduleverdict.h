@@ -44,7 +44,7 @@ private:
     /// Reports a swap after which the run stood down, and returns whether the harm was one.
     bool isLostSwap(const ScheduleOutcome& outcome);
     /// Blocks `check`, because the harm has another explanation than a mistake.
-    void excuse(ProgramCheck check, const ScheduleOutcome& outcome, const QString& explanation);
+    void excuse(ProgramCheck check, const ProgramStep& harm, const QString& explanation);
 
     KeyExclusion& m_exclusion;
     const ProgramHold m_longest = longestHold();

@@ -104,16 +104,15 @@ QString programPassText(const ProgramReport& report)
     const auto waited
         = std::ranges::find_if(report.locks, [](const ProgramLock& lock) { return lock.waiterDuration.has_value(); });
     QStringList sentences;
-    if (!untested.isEmpty())
-        sentences += StressText::tr("No check failed for %1. Not tested: %2.")
-                         .arg(programKeysText(locks), untested.join(QStringLiteral(", ")));
-    else if (countChecks(report.checks, CheckResult::Remark) > 0)
+    if (countChecks(report.checks, CheckResult::Remark) > 0)
         sentences += StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
-    else if (waited != report.locks.end())
+    else if (!untested.isEmpty() || waited != report.locks.end())
         sentences += StressText::tr("No check failed for %1.").arg(programKeysText(locks));
     else
         sentences += StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
 
+    if (!untested.isEmpty())
+        sentences += StressText::tr("Not tested: %1.").arg(untested.join(QStringLiteral(", ")));
     if (waited != report.locks.end())
         sentences
             += textForProgram(StressText::tr("A refused run was still waiting for %1 when the lab ended it; to see "

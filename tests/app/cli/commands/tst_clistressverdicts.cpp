@@ -53,6 +53,9 @@ private:
     static void addRareCode();
     static void addRemarks();
     static void addSidePaths();
+    static void addOtherKeys();
+    static void addLeases();
+    static void addLookalikes();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -133,7 +136,7 @@ void CliStressVerdictsTest::addAccidents()
         "((run > 3 && run < 7)) && { echo busy; exit 9; };"
         "acquire && { echo done; r DEL $key; }",
         "1", "code 9. Its last line was \\\"busy");
-    addRow("a failure is not confirmed", work, "((run > 7)) && exit; acquire && { echo done; r DEL $key; }", "1",
+    addRow("a failure is not confirmed", work, "((run > 8)) && exit; acquire && { echo done; r DEL $key; }", "1",
         "failed once");
     addRow("the second run misses one lock", "",
         "acquire && release; ((run == 2)) && exit;"
@@ -759,6 +762,97 @@ void CliStressVerdictsTest::addSidePaths()
         "1", "a lock with a longer TTL");
 }
 
+// The mistake is in a command that does not name the tested lock, or that leaves its token alone.
+void CliStressVerdictsTest::addOtherKeys()
+{
+    const auto row = [](const char* name, const QByteArray& script, const char* verdict, const char* phrase) {
+        addRow(name, "--work=done", script.constData(), verdict, phrase);
+    };
+    const QByteArray job = "acquire || exit; echo done; release;";
+    row("a start deletes the locks that it lists", "r KEYS 'ex*'; [[ $reply ]] && r DEL $key;" + job,
+        "4 refused_attempt", "before it tries to acquire");
+    row("an exit deletes the locks that it scans", job + "r SCAN 0 MATCH 'ex*'; [[ $reply == *$key ]] && r DEL $key",
+        "4 late_release", "");
+    row("a start deletes only locks without a TTL",
+        "r KEYS 'ex*'; [[ $reply ]] && { r TTL $key; [[ $reply == :-1 ]] && r DEL $key; };" + job, "0", "no mistake");
+
+    const QByteArray beating = "r EVAL \"return redis.call('EXISTS', KEYS[1], KEYS[2]) < 2 and redis.call('SET', "
+                               "KEYS[1], ARGV[1], 'EX', 600) "
+                               "and redis.call('SET', KEYS[2], ARGV[2], 'EX', 60)\" 2 $key beat $token $(date +%s);"
+                               "[[ $reply == +OK ]] || exit; echo done;";
+    row("a heartbeat is deleted after the release", beating + "release; r DEL beat", "1", "its holder is alive");
+    row("a heartbeat is deleted before the release", beating + "r DEL beat; release", "1", "its holder is alive");
+    row("a former holder lowers the depth",
+        "r EVAL \"return redis.call('HSETNX', KEYS[1], 'by', ARGV[1]) == 1 and redis.call('HSET', KEYS[1], 'depth', 2) "
+        "and redis.call('EXPIRE', KEYS[1], 60) and 'ok'\" 1 $key $token; [[ $reply == ok ]] || exit; echo done;"
+        "r EVAL \"return redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HINCRBY', KEYS[1], 'depth', -1)\" 1 $key;"
+        "r EVAL \"return redis.call('HGET', KEYS[1], 'by') == ARGV[1] and redis.call('DEL', KEYS[1])\" 1 $key $token",
+        "1", "only a count");
+
+    row("a flag inside another lock",
+        "acquire || exit; r GET lock:seat; [[ $reply ]] || { r SET lock:seat 1 EX 9; echo done; r DEL lock:seat; };"
+        "release",
+        "0", "refuses no run");
+    row("a reader registers after its check",
+        "r EXISTS $key; [[ $reply == :0 ]] || exit; r SADD lock:readers $token; r SREM lock:readers $token;" + job, "0",
+        "refuses no run");
+    row("a remark beside an untested key", "acquire || exit; release; echo done; r SET page 1 NX EX 60", "0",
+        "see the remarks. Not tested: page.");
+}
+
+// Each command checks the token, but the run may work without a valid lease.
+void CliStressVerdictsTest::addLeases()
+{
+    const char* const work = "--work=done";
+    const QByteArray renew = R"sh(renew() {
+        r EVAL "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], $1)" 1 $key $token
+        [[ $reply == :1 ]]; };)sh";
+    const QByteArray leader
+        = renew + "r SET $key $token NX EX 4; [[ $reply == +OK ]] || exit; while echo done; do sleep 0.3;";
+    addRow("a leader outlasts its lease on errors", "--work=done --duration=2s",
+        QByteArray(leader + "renew 4 || [[ $reply == -* ]] || exit; done").constData(), "0", "failed with errors");
+    addRow("a leader survives one error", "--work=done --duration=2s",
+        QByteArray(leader + "renew 4 || { [[ $reply == -* ]] && ((errors++ == 0)); } || exit; done").constData(), "0",
+        R"(cannot renew the lock","result":"passed")");
+    addRow("a timeout counts as the lock", work,
+        "((run > 4)) && read() { builtin read -t 1 \"$@\"; (($? > 128)) && isLate=1; };"
+        "acquire || [[ $isLate ]] || exit; echo done; release",
+        "4 acquire_error", "stops replying");
+
+    addRow("a renewal keeps the start time", work,
+        QByteArray(renew
+            + "now=$(date +%s); token=$now:$token; acquire || { r GET $key; [[ $reply == [0-9]*:t* ]] &&"
+              "((${reply%%:*} + 60 < now)) && { token=$reply release; acquire; } || exit; }; renew 90 || exit; echo "
+              "done; release")
+            .constData(),
+        "0", "changes only the TTL");
+    addRow("a deadline precedes the wait", work,
+        "token=$(($(date +%s) + 60)):$token; acquire || { sleep 1.1; acquire; } || exit; echo done; release", "0",
+        "has the same deadline");
+    addRow("requests share a token", "--work=done --trigger=true",
+        "for _ in 1 2; do acquire || exit; echo done; release; done", "0", "same token in each hold");
+}
+
+// These jobs are correct.
+void CliStressVerdictsTest::addLookalikes()
+{
+    const char* const work = "--work=done";
+    addRow("a second task tries during the hold", work,
+        "acquire || exit; token=other acquire; echo done; release; acquire || exit; echo done; release", "0", "");
+    addRow("a logger prints late", work,
+        "acquire || exit; ((run > 2)) || echo done; release; acquire; held=$?; ((run > 2)) && echo done;"
+        "((held == 0)) && { echo done; release; }",
+        "0", "");
+
+    const QByteArray fenced = "r EVAL \"if redis.call('EXISTS', KEYS[1]) == 1 then return false end "
+                              "local count = string.format('FORMAT', redis.call('INCR', KEYS[2])) "
+                              "redis.call('SET', KEYS[1], count, 'EX', 60) return count\" 2 $key fence;"
+                              "token=$reply; [[ $token == [0-9]* ]] || exit; echo done; release";
+    addRow("a fencing number as the token", work, QByteArray(fenced).replace("FORMAT", "%d").constData(), "0", "");
+    addRow("a padded fencing number as the token", work, QByteArray(fenced).replace("FORMAT", "%012d").constData(), "0",
+        "");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -784,6 +878,9 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addRareCode();
     addRemarks();
     addSidePaths();
+    addOtherKeys();
+    addLeases();
+    addLookalikes();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
