@@ -141,13 +141,12 @@ SchedulePositions KeySchedule::indirectPositions(const SchedulePositions& direct
         if (step.names(m_key) || (!listsKeys && !needsOwnLock))
             continue;
 
-        const SchedulePosition* const found = findWhere(onLock, [i](const auto& other) { return other.index > i; });
-        const SchedulePosition next = found ? *found : SchedulePosition { .role = CommandRole::Release };
-        const bool isFree = !found || next.role == CommandRole::Attempt;
-        const bool canPass = isFree ? listsKeys : containsBy(direct, next.verb, &SchedulePosition::verb);
-        if (canPass && !known.contains(step.shape + next.verb))
-            positions.append({ model, i, step.shape, repeats, next.earlierHolds, next.role });
-        known.insert(step.shape + next.verb);
+        const SchedulePosition* const next = findWhere(onLock, [i](const auto& other) { return other.index > i; });
+        if (!next || known.contains(step.shape + next->verb))
+            continue;
+        known.insert(step.shape + next->verb);
+        if (next->role == CommandRole::Attempt ? listsKeys : containsBy(direct, next->verb, &SchedulePosition::verb))
+            positions.append({ model, i, step.shape, repeats, next->earlierHolds, next->role });
     }
     return positions;
 }

@@ -25,8 +25,8 @@ public:
     [[nodiscard]] const QList<ScheduleOutcome>& lapses() const { return m_lapses; }
     /// The runs of findPositions() that found another holder's lock at first, and then took it.
     [[nodiscard]] QList<ProgramTrace> takeovers() const;
-    /// The positions for errors: the acquisition of each hold that prints work, and with `isThorough`, a missing reply,
-    /// each takeover and the first renewal.
+    /// The positions for failures: the acquisition of each hold that prints work, and with `isThorough`, also each
+    /// takeover and the first renewal.
     [[nodiscard]] SchedulePositions outages(bool isThorough) const;
 
 private:

@@ -16,7 +16,7 @@ namespace lockscope {
 /// Whether the run acquired a key like a lock that is none of the `usual` ones.
 [[nodiscard]] bool acquiresNewLock(const ProgramTrace& trace, const ProgramKeys& usual);
 
-/// The keys with the name of a lock that the run writes only without a condition, and then deletes or leaves.
+/// The keys with the name of a lock that the run writes only without a condition, and from which it then deletes.
 [[nodiscard]] ProgramKeys plainlyHeldKeys(const ProgramTrace& trace);
 
 /// A key that a run may use as its lock, in a way that the lab cannot test. A value.

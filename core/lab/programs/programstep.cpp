@@ -139,9 +139,8 @@ QByteArrayList ProgramStep::words() const
 QByteArrayList ProgramStep::options() const
 {
     static const QRegularExpression option(QStringLiteral("^(?:[01]?|[[:alpha:]_]{1,8})$"));
-    QByteArrayList all = words();
-    all.removeIf([](const QByteArray& word) { return !QString::fromLatin1(word).contains(option); });
-    return all;
+    const QByteArrayList arguments = words().mid(isScriptCall(name()) ? 1 : 0); // without the number of keys
+    return itemsWhere(arguments, [](const QByteArray& word) { return QString::fromLatin1(word).contains(option); });
 }
 
 bool ProgramStep::isBlocking() const

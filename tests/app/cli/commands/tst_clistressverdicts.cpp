@@ -771,8 +771,8 @@ void CliStressVerdictsTest::addOtherKeys()
     const QByteArray job = "acquire || exit; echo done; release;";
     row("a start deletes the locks that it lists", "r KEYS 'ex*'; [[ $reply ]] && r DEL $key;" + job,
         "4 refused_attempt", "before it tries to acquire");
-    row("an exit deletes the locks that it scans", job + "r SCAN 0 MATCH 'ex*'; [[ $reply == *$key ]] && r DEL $key",
-        "4 late_release", "");
+    row("a start deletes the locks that it scans", "r SCAN 0 MATCH 'ex*'; [[ $reply == *$key ]] && r DEL $key;" + job,
+        "4 refused_attempt", "");
     row("a start deletes only locks without a TTL",
         "r KEYS 'ex*'; [[ $reply ]] && { r TTL $key; [[ $reply == :-1 ]] && r DEL $key; };" + job, "0", "no mistake");
 
