@@ -18,7 +18,7 @@ constexpr qint64 laterCount = 1000;
 
 const QRegularExpression& wholeNumberPattern()
 {
-    static const QRegularExpression number(QStringLiteral(R"((?<![[:alnum:]$*])(?<!\d\.)\d{1,9}(?![[:alnum:]]))"));
+    static const QRegularExpression number(QStringLiteral(R"((?<![[:alnum:]$*])(?<!\d\.)0*\d{1,9}(?![[:alnum:]]))"));
     return number;
 }
 
@@ -44,7 +44,7 @@ QByteArray withLiveProcess(QByteArray value, const SnapshotKey& other)
 }
 
 /// The numbers that the server has counted for the run. They repeat in the lab, which deletes the counters.
-QSet<QString> countsOfHold(const ProgramHold& hold)
+QSet<qint64> countsOfHold(const ProgramHold& hold)
 {
     QByteArrayList texts;
     for (const ProgramStep& step : hold.earlier) {
@@ -57,18 +57,18 @@ QSet<QString> countsOfHold(const ProgramHold& hold)
             texts += state.name == hold.key.name ? QByteArrayList() : state.parts;
     }
 
-    QSet<QString> counts;
+    QSet<qint64> counts;
     for (const QRegularExpressionMatch& match : wholeNumberPattern().globalMatch(QString::fromLatin1(texts.join(' '))))
-        counts.insert(match.captured());
+        counts.insert(match.captured().toLongLong());
     return counts;
 }
 
-QByteArray withLaterCounts(QByteArray value, const QSet<QString>& counts)
+QByteArray withLaterCounts(QByteArray value, const QSet<qint64>& counts)
 {
     for (const QRegularExpressionMatch& match : wholeNumberPattern().globalMatch(QString::fromLatin1(value))) {
-        if (counts.contains(match.captured()))
+        if (const qint64 count = match.captured().toLongLong(); counts.contains(count))
             return value.replace(match.capturedStart(), match.capturedLength(),
-                QByteArray::number(match.captured().toLongLong() + laterCount));
+                QByteArray::number(count + laterCount).rightJustified(match.capturedLength(), '0'));
     }
     return value;
 }
@@ -87,7 +87,7 @@ QHash<ProgramKey, SnapshotKey> keysWrittenWithLock(const ProgramHold& hold)
     const ProgramSteps steps = hold.earlier + ProgramSteps { hold.acquisition } + hold.steps;
     for (const ProgramStep& step : steps) {
         for (const SnapshotKey& state : step.after.keys) {
-            const ProgramKey key { state.database, state.name };
+            const ProgramKey key = programKeyOf(state);
             const bool isOtherLock = step.isConditional && step.acquires(key) && !step.names(hold.key);
             const bool isInTime = step.sentAt() < hold.releasedAt() && !written.contains(key);
             if (key != hold.key && step.hasWritten() && isInTime && !isOtherLock && !state.dump.isEmpty())
@@ -104,7 +104,7 @@ bool OtherHolder::learnCompanions(const ProgramTrace& refused)
     const ProgramSteps steps = ProgramSteps { m_hold.acquisition } + m_hold.steps;
     const QHash<ProgramKey, SnapshotKey> written = keysWrittenWithLock(m_hold);
     for (const SnapshotKey& state : written) {
-        const ProgramKey key { state.database, state.name };
+        const ProgramKey key = programKeyOf(state);
         const bool isHeartbeat
             = state.ttlMs >= 0 && key.name.contains(m_lock.parts.first()) && m_hold.token().dump != m_twin.token().dump;
         const bool isSignOfLife = (isHeartbeat || mayHoldTime(state)) && readsKeyOfHolder(refused, key);
@@ -154,10 +154,9 @@ bool OtherHolder::isNamedAfterHost() const
 
 Task<> OtherHolder::write(SnapshotKey key, ProgramSandbox::ValueChange change)
 {
-    const ProgramKey name { key.database, key.name };
-    m_context.placedKeys.insert(name);
+    m_context.placedKeys.insert(programKeyOf(key));
     co_await m_context.sandbox.restore(key);
-    co_await m_context.sandbox.changeValues(name, change);
+    co_await m_context.sandbox.changeValues(programKeyOf(key), change);
 }
 
 Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const SnapshotKey* usual)
@@ -171,7 +170,7 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
         shift += lastingLease;
 
     const bool changesHost = isScheduled && isNamedAfterHost();
-    const QSet<QString> counts = countsOfHold(m_hold) & countsOfHold(m_twin);
+    const QSet<qint64> counts = countsOfHold(m_hold) & countsOfHold(m_twin);
     const ProgramSandbox::ValueChange refresh = [&](const QByteArray& old) {
         const QByteArray value = withMovedTimes(withLiveProcess(withLaterCounts(old, counts), m_twin.token()), shift);
         return changesHost ? withOtherHostName(value) : value;
@@ -180,7 +179,7 @@ Task<> OtherHolder::place(Meeting meeting, Milliseconds shortestTtl, const Snaps
     for (const SnapshotKey& original : std::as_const(m_companions)) {
         SnapshotKey companion = original;
         const QByteArray& token = m_lock.parts.constFirst();
-        const ProgramKey key { companion.database, companion.name };
+        const ProgramKey key = programKeyOf(companion);
         const bool isSignOfLife = m_signsOfLife.contains(key);
         const bool isCounter = companion.parts.value(0).toLongLong() > 0 && !mayHoldTime(companion);
         if (isSignOfLife && !mayHoldTime(companion))

@@ -18,48 +18,10 @@ CommandRole roleAfterAcquisition(const ProgramStep& step, const ProgramKey& key,
             return CommandRole::Release;
     }
 
-    const bool onlyDeletes = step.mayDelete.contains(key.name) && !step.changes(key);
+    const bool onlyDeletes = step.mayDelete.contains(key) && !step.changes(key);
     if (step.releases(key) || onlyDeletes)
         return CommandRole::Release;
-    return step.changes(key) || step.mayRenew.contains(key.name) ? CommandRole::Renewal : CommandRole::Read;
-}
-
-/// Every command on the key, however often it recurs. The command that finds a placed lock is part of the start.
-SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key)
-{
-    const std::optional<ProgramHold> hold
-        = model.start == LockStart::Free ? std::optional(ProgramHold::of(model, key)) : std::nullopt;
-    SchedulePositions positions;
-    QHash<std::pair<QByteArray, bool>, int> sent;
-    std::shared_ptr<const SchedulePosition> origin;
-    int holds = 0;
-    bool hasStarted = hold.has_value();
-    for (qsizetype i = 0; i < model.steps.size(); ++i) {
-        const ProgramStep& step = model.steps[i];
-        if (!step.names(key) || step.isBlocking())
-            continue;
-
-        SchedulePosition position { model, i, step.verbOn(key), 0, holds };
-        position.repeats = sent[{ position.verb, position.followsSignal() }]++;
-        if (holds > 0)
-            position.role = roleAfterAcquisition(step, key, hold ? &*hold : nullptr);
-        if (i == model.decayedAt)
-            origin = std::make_shared<const SchedulePosition>(position);
-        position.origin = origin;
-
-        // A run that finds little TTL left may replace the lock, but must not renew it for its holder.
-        const bool renews = step.harmToHolder(key) == LockHarm::TtlChanged && !step.setsFirstTtl(key);
-        position.meetsWaningLock = position.role == CommandRole::Attempt ? model.start == LockStart::Expiring && renews
-                                                                         : model.start == LockStart::Waning;
-        if (model.decayedAt ? origin != nullptr : hasStarted || position.meetsWaningLock)
-            positions.append(position);
-
-        const bool takesOver = !hold && holds == 0 && step.changes(key) && step.stateAfter(key)
-            && step.stateAfter(key)->dump != step.stateBefore(key)->dump;
-        holds += step.acquires(key) || takesOver ? 1 : 0;
-        hasStarted = hasStarted || step.stateBefore(key);
-    }
-    return positions;
+    return step.changes(key) || step.mayRenew.contains(key) ? CommandRole::Renewal : CommandRole::Read;
 }
 
 /// Whether a holder's command needs another test after an unusual start. A takeover may change the arguments of a
@@ -92,6 +54,42 @@ bool isLastRenewalBeforeWork(const SchedulePosition& position, const SchedulePos
 }
 
 } // namespace
+
+SchedulePositions commandsOfModel(const ProgramTrace& model, const ProgramKey& key)
+{
+    const std::optional<ProgramHold> hold
+        = model.start == LockStart::Free ? std::optional(ProgramHold::of(model, key)) : std::nullopt;
+    SchedulePositions positions;
+    QHash<std::pair<QByteArray, bool>, int> sent;
+    std::shared_ptr<const SchedulePosition> origin;
+    int holds = 0;
+    bool hasStarted = hold.has_value();
+    for (qsizetype i = 0; i < model.steps.size(); ++i) {
+        const ProgramStep& step = model.steps[i];
+        if (!step.names(key) || step.isBlocking())
+            continue;
+
+        SchedulePosition position { model, i, step.verbOn(key), 0, holds };
+        position.repeats = sent[{ position.verb, position.followsSignal() }]++;
+        if (holds > 0)
+            position.role = roleAfterAcquisition(step, key, hold ? &*hold : nullptr);
+        if (i == model.decayedAt)
+            origin = std::make_shared<const SchedulePosition>(position);
+        position.origin = origin;
+
+        // A run that finds little TTL left may replace the lock, but must not renew it for its holder.
+        const bool renews = step.harmToHolder(key) == LockHarm::TtlChanged && !step.setsFirstTtl(key);
+        position.meetsWaningLock = position.role == CommandRole::Attempt ? model.start == LockStart::Expiring && renews
+                                                                         : model.start == LockStart::Waning;
+        if (model.decayedAt ? origin != nullptr : hasStarted || position.meetsWaningLock)
+            positions.append(position);
+
+        const bool takesOver = !hold && holds == 0 && step.changes(key) && step.storesValue(key);
+        holds += step.acquires(key) || takesOver ? 1 : 0;
+        hasStarted = hasStarted || step.stateBefore(key);
+    }
+    return positions;
+}
 
 SchedulePositions schedulePositionsOf(const QList<ProgramTrace>& models, const ProgramKey& key)
 {
