@@ -97,6 +97,7 @@ park_pointer
 
 # The demo diagnoses itself for up to 70 s.
 sleep_until_demo_second 75
+click 1078 639 # closes the result
 picture lockscope-light
 frame 3
 
@@ -123,7 +124,7 @@ xdotool key shift+F7 space
 frame 3
 xdotool key ctrl+t Delete
 wait_until has_focus Force-release
-xdotool type "Break the deadlock"
+xdotool type "Break the deadlock" && xdotool sleep 5 key alt+d # acknowledges the holder's next renewal
 frame 4
 picture force-release
 xdotool key ctrl+Return
