@@ -4,7 +4,7 @@
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "base/projection.h"
-#include "base/text/bytetext.h"
+#include "families/publictoken.h"
 #include "locks/ownholds.h"
 #include "memory/auditbook.h"
 #include "memory/leadfile.h"
@@ -181,9 +181,13 @@ Status addPastIncidents(
 /// A diagnosis in another process cannot know that the operator of this one holds a lock in order to pause its job.
 void removeIncidentsOfOwnHolds(QList<RecordedIncident>& incidents)
 {
-    const auto own
-        = mapTo<QSet<QString>>(tokensOfOwnHolds(), [](const QByteArray& token) { return tokenFingerprint(token); });
-    const auto isOwn = [&own](const IncidentHold& hold) { return own.contains(hold.fingerprint); };
+    const QSet<QByteArray> tokens = tokensOfOwnHolds();
+    const auto isOwn = [&tokens](const IncidentHold& hold) {
+        const auto isItsToken = [&hold](const QByteArray& token) {
+            return PublicToken(FamilyId::None, hold.key, token).fingerprint() == hold.fingerprint;
+        };
+        return !hold.fingerprint.isEmpty() && std::any_of(tokens.cbegin(), tokens.cend(), isItsToken);
+    };
     incidents.removeIf([&isOwn](const RecordedIncident& incident) {
         return !incident.holds.isEmpty() && std::ranges::all_of(incident.holds, isOwn);
     });
