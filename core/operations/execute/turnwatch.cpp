@@ -105,7 +105,15 @@ void TurnWatch::poll(KeyType type, Milliseconds timeout)
     };
     question.judge = judgeRemainingTtl;
     question.timeout = timeout;
-    const auto take = [this, type](const std::vector<RoundAnswer>& answers) { takePoll(answers, type); };
+
+    // At shutdown, the end of one connection concludes the round after another has already been deleted.
+    const QList<QPointer<Connection>> masters(m_masters.cbegin(), m_masters.cend());
+    const auto take = [this, type, masters](const std::vector<RoundAnswer>& answers) {
+        if (masters.contains(nullptr))
+            Q_EMIT polled(false);
+        else
+            takePoll(answers, type);
+    };
     (new QuorumRound(m_masters, std::move(question), take, this))->start();
 }
 
