@@ -216,9 +216,18 @@ void DeltaWriter::prepare(SteadyTime now)
         beginSegment(now);
 }
 
-void DeltaWriter::beginSegment(SteadyTime now)
+void DeltaWriter::endSegment()
 {
     m_entries.flush();
+    if (!m_segments)
+        return;
+    if (const Status written = m_segments->appendDigest(m_entries.takeDigest()); !written)
+        giveUp(written.error());
+}
+
+void DeltaWriter::beginSegment(SteadyTime now)
+{
+    endSegment();
     qint64 wanted = 2 * m_stateBytes;
     while (m_segments) {
         const Status begun = m_segments->beginSegment(recordedMs(now), m_beginsRecording, wanted);
@@ -282,8 +291,7 @@ void DeltaWriter::append(QByteArrayView entries)
 
 void DeltaWriter::writeTo(std::unique_ptr<SegmentWriter> segments)
 {
-    m_segments.reset();
-    m_entries.flush(); // what waits belongs to the file that is gone
+    endSegment();
     m_segments = std::move(segments);
     m_segment = 0;
 }

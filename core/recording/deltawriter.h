@@ -16,6 +16,8 @@ class DeltaWriter {
 public:
     /// `tokens` outlives it.
     explicit DeltaWriter(TokenSource& tokens);
+    ~DeltaWriter() { endSegment(); }
+    Q_DISABLE_COPY_MOVE(DeltaWriter)
 
     /// Before the first delta.
     void setScope(const RecordedScope& scope) { m_scope = scope; }
@@ -59,6 +61,7 @@ private:
     void nameEvent(const LockEvent& event, Kept& kept);
     void prepare(SteadyTime now);
     void beginSegment(SteadyTime now);
+    void endSegment();
     [[nodiscard]] bool writeState(SteadyTime now);
     void append(QByteArrayView entries);
     void giveUp(const Error& error);

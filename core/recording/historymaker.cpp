@@ -136,8 +136,10 @@ void HistoryMaker::onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, q
     }
     m_reader = std::move(reader);
     m_inState = true;
+    m_isComplete = false;
     m_sourceContinues = false;
     m_followsDamage = std::exchange(m_isDamaged, false);
+    m_followsBreak = !goesOn;
     if (goesOn)
         return;
     if (const std::optional<RecordedGap> outage = std::exchange(m_outage, std::nullopt))
@@ -146,6 +148,21 @@ void HistoryMaker::onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, q
     ++m_segment;
     m_isSettling = true;
     m_knownUntilMs = knownUntilMs;
+}
+
+bool HistoryMaker::takeDigest(const SegmentDigest& digest, qint64 startMs)
+{
+    const LockChange least = m_query.detail == HistoryDetail::Everything ? LockChange::Details : LockChange::Holders;
+    if (m_query.key && !digest.mayHaveChanged(*m_query.key, least))
+        return true;
+    if (pairsHolds())
+        return false;
+
+    // The digest does not say which locks the unread holds had, or when.
+    const bool wantsAllHolds = m_query.isEverything() && !m_query.filter && startMs >= m_query.sinceMs;
+    if (wantsAllHolds)
+        m_history->unreadHolds += digest.unreadHolds();
+    return wantsAllHolds || digest.unreadHolds() == 0;
 }
 
 /// Whoever was not seen again went at a time that nobody knows.
@@ -209,7 +226,8 @@ void HistoryMaker::onStatus(const WatchStatus& status)
         m_history->nodes[node] = status.nodes[node].name;
     if (m_masters.take(status, nowMs()))
         m_history->takeovers = m_masters.takeovers();
-    if (status.completeness.complete && !m_inState)
+    m_isComplete = status.completeness.complete;
+    if (m_isComplete && !m_inState)
         settle();
 }
 
@@ -217,7 +235,7 @@ bool HistoryMaker::wants(const RecordedName& name) { return m_query.selects(name
 
 void HistoryMaker::onName(quint32 slot, bool isSame)
 {
-    if (isSame)
+    if (isSame || !pairsHolds())
         return;
     const RecordedName& name = m_reader->nameOf(slot);
     quint32& lock = m_lockOf.at(slot); // often the same as in the last segment
@@ -387,6 +405,11 @@ void HistoryMaker::noteLength(quint32 lock, const RecordedEvent& event)
 
 void HistoryMaker::onEvent(const RecordedEvent& event)
 {
+    if (beginsUnreadHold(event) && nowMs() >= m_query.sinceMs)
+        ++m_history->unreadHolds;
+    if (!pairsHolds())
+        return;
+
     const bool isExpiry = event.kind == LockEventKind::Expired;
     takeEvent(lockIn(event.slot), event, isExpiry && wasRecordedAsShortened(m_reader->lockIn(event.slot), event));
 }
@@ -554,7 +577,11 @@ void HistoryMaker::noteWaiters(quint32 lock, qint32 waiters)
     }
 }
 
-void HistoryMaker::onLock(quint32 slot) { takeState(lockIn(slot), m_reader->lockIn(slot)); }
+void HistoryMaker::onLock(quint32 slot)
+{
+    if (pairsHolds())
+        takeState(lockIn(slot), m_reader->lockIn(slot));
+}
 
 void HistoryMaker::takeState(quint32 lock, const RecordedLock& now)
 {
@@ -571,7 +598,11 @@ void HistoryMaker::takeState(quint32 lock, const RecordedLock& now)
     m_beginning.isAll = m_beginning.isAll && (staleSinceMs == 0 || m_beginning.atMs != 0);
 }
 
-void HistoryMaker::onGone(quint32 slot) { takeRemoval(lockIn(slot)); }
+void HistoryMaker::onGone(quint32 slot)
+{
+    if (pairsHolds())
+        takeRemoval(lockIn(slot));
+}
 
 void HistoryMaker::takeRemoval(quint32 lock)
 {
@@ -672,11 +703,14 @@ void HistoryMaker::onStateEnds()
         m_history->firstMs = nowMs();
     if (m_beginning.atMs == 0)
         noteBeginning();
-    if (!m_isSettling || m_segment == 1)
-        return;
-    m_history->gaps.push_back(
-        { m_knownUntilMs, nowMs(), m_followsDamage ? GapReason::Damaged : GapReason::NotRecorded });
-    doubtOpen();
+    if (m_followsBreak && m_segment > 1) {
+        m_history->gaps.push_back(
+            { m_knownUntilMs, nowMs(), m_followsDamage ? GapReason::Damaged : GapReason::NotRecorded });
+        doubtOpen();
+    }
+    // After damage, the recorder has gone on, and writes no further status unless it changes.
+    if (m_isComplete)
+        settle();
 }
 
 void HistoryMaker::noteBeginning()
@@ -751,6 +785,7 @@ void HistoryMaker::append(const HistoryMaker& later)
     onScope({ more.filters, false });
     addRecordedDatabases(history, more.databases);
     history.wasPolled = history.wasPolled || more.wasPolled;
+    history.unreadHolds += more.unreadHolds;
     history.unreadableKeys = std::max(history.unreadableKeys, more.unreadableKeys);
     history.sampledKeys = std::max(history.sampledKeys, more.sampledKeys);
     history.wasScanned = history.wasScanned || more.wasScanned;

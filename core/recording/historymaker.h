@@ -20,6 +20,8 @@ public:
     /// What finish() has left of the former one, or a fresh one; it outlives what follows.
     void fill(LockHistory& history);
     void onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs) override;
+    [[nodiscard]] bool wantsDigests() const override { return m_query.key || !pairsHolds(); }
+    [[nodiscard]] bool takeDigest(const SegmentDigest& digest, qint64 startMs) override;
     void onStatus(const WatchStatus& status) override;
     [[nodiscard]] bool wants(const RecordedName& name) override;
     void onName(quint32 slot, bool isSame) override;
@@ -100,6 +102,7 @@ private:
     };
 
     [[nodiscard]] qint64 nowMs() const { return m_reader ? m_reader->nowMs() : m_liveMs; }
+    [[nodiscard]] bool pairsHolds() const { return m_query.detail != HistoryDetail::Outline; }
     void noteBeginning();
     [[nodiscard]] std::vector<quint32> joinLocks(const std::vector<RecordedName>& more);
     void joinHolds(const HistoryMaker& later, const std::vector<quint32>& lockOf);
@@ -144,6 +147,8 @@ private:
     size_t m_told = 0; // of so many intervals it is noted what is known of their holders
     quint32 m_segment = 0;
     bool m_inState = false; // at a segment's start
+    bool m_followsBreak = false; // the segment does not continue the previous one
+    bool m_isComplete = false; // according to the last status
     bool m_isSettling = false; // after a time without a recording, until a pass has seen all locks again
     qint64 m_knownUntilMs = 0; // settling: before that time
     Beginning m_beginning;

@@ -7,7 +7,6 @@
 #include "base/async/workerpool.h"
 #include "families/model/ownerhints.h"
 #include "recording/historymaker.h"
-#include "recording/historyoutliner.h"
 #include "recording/historytext.h"
 
 #include <QThread>
@@ -21,6 +20,12 @@ namespace {
 
 /// About what an acquisition and its release take in a file. Room that is not used costs nothing.
 constexpr qint64 bytesOfHold = 26;
+
+void reserveHolds(LockHistory& history, const HistoryQuery& query, qint64 bytes)
+{
+    if (!query.key && query.detail != HistoryDetail::Outline)
+        history.intervals.reserve(size_t(bytes / bytesOfHold));
+}
 
 /// Matches holders against the text of HistoryQuery::holder.
 class HolderMatcher {
@@ -90,8 +95,7 @@ public:
         , m_maker(query)
     {
         m_maker.fill(m_history);
-        if (!query.key)
-            m_history.intervals.reserve(size_t(recording.bytesOf(range) / bytesOfHold));
+        reserveHolds(m_history, query, recording.bytesOf(range));
         m_reading.start([this, range, own = recording.openAgain()]() mutable {
             if (!own)
                 return;
@@ -145,17 +149,44 @@ LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 {
     const HolderMatcher holders(history, query.holder);
     history.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
-    std::erase_if(history.intervals, [&](const HeldInterval& held) {
-        const bool isInTime = isHeldInPeriod(held, query);
-        history.unreadHolds += isInTime && held.isUnread ? 1 : 0;
-        return !isInTime || !holders.matches(held.holder);
-    });
+    std::erase_if(history.intervals,
+        [&](const HeldInterval& held) { return !isHeldInPeriod(held, query) || !holders.matches(held.holder); });
     std::erase_if(history.overlaps,
         [&](const HoldOverlap& one) { return one.untilMs < query.sinceMs || one.fromMs > query.untilMs; });
     std::erase_if(history.takeovers,
         [&](const RecordedTakeover& one) { return one.atMs < query.sinceMs || one.atMs > query.untilMs; });
     std::erase_if(history.gaps, [&](const RecordedGap& gap) { return gap.untilMs > 0 && gap.untilMs < query.sinceMs; });
     return history;
+}
+
+LockHistory historyFrom(quint64 firstSegment, Recording& recording, const HistoryQuery& asked, qint64 bytesForTwo)
+{
+    const HistoryQuery query = asked.in(recording);
+    LockHistory history;
+    HistoryMaker maker(query);
+    maker.fill(history);
+    history.troubles = recording.troubles().since(query.sinceMs);
+    Recording::Range range { query.sinceMs, query.untilMs, firstSegment };
+    Recording::Place place;
+    const qint64 bytes = recording.bytesOf(range);
+    reserveHolds(history, query, bytes);
+    if (const quint64 middle = bytes >= bytesForTwo ? recording.middleOf(range) : 0; middle > 0) {
+        const Recording::Range behind { query.sinceMs, query.untilMs, middle };
+        LaterPart later(recording, query, behind);
+        range.endSegment = middle;
+        recording.visit(range, place, maker);
+        range = behind;
+        const bool goesOn = place.wasGood && place.lastSegment + 1 == middle;
+        const HistoryMaker* more = goesOn ? later.wait() : nullptr;
+        if (more && maker.canBeFollowedBy(*more)) {
+            maker.append(*more);
+            noteUnrecordedEnds(history, recording, asked);
+            return wantedOf(std::move(history), query);
+        }
+    }
+    readOn(recording, range, place, maker);
+    noteUnrecordedEnds(history, recording, asked);
+    return wantedOf(std::move(history), query);
 }
 
 } // namespace
@@ -199,61 +230,26 @@ HistoryQuery HistoryQuery::in(Recording& recording) const
     return query;
 }
 
-LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 bytesForTwo)
+LockHistory historyOf(Recording& recording, const HistoryQuery& query, qint64 bytesForTwo)
 {
-    const HistoryQuery query = asked.in(recording);
-    LockHistory history;
-    HistoryMaker maker(query);
-    maker.fill(history);
-    history.troubles = recording.troubles().since(query.sinceMs);
-    Recording::Range range { query.sinceMs, query.untilMs };
-    Recording::Place place;
-    const qint64 bytes = recording.bytesOf(range);
-    if (!query.key)
-        history.intervals.reserve(size_t(bytes / bytesOfHold));
-    if (const quint64 middle = bytes >= bytesForTwo ? recording.middleOf(range) : 0; middle > 0) {
-        const Recording::Range behind { query.sinceMs, query.untilMs, middle };
-        LaterPart later(recording, query, behind);
-        range.endSegment = middle;
-        recording.visit(range, place, maker);
-        range = behind;
-        const bool goesOn = place.wasGood && place.lastSegment + 1 == middle;
-        const HistoryMaker* more = goesOn ? later.wait() : nullptr;
-        if (more && maker.canBeFollowedBy(*more)) {
-            maker.append(*more);
-            noteUnrecordedEnds(history, recording, asked);
-            return wantedOf(std::move(history), query);
-        }
-    }
-    readOn(recording, range, place, maker);
-    noteUnrecordedEnds(history, recording, asked);
-    return wantedOf(std::move(history), query);
+    return historyFrom(0, recording, query, bytesForTwo);
 }
 
-LockHistory outlineOf(Recording& recording, const HistoryQuery& asked)
+LockHistory outlineOf(Recording& recording, HistoryQuery query)
 {
-    const HistoryQuery query = asked.in(recording);
-    LockHistory history;
-    HistoryMaker maker(query);
-    maker.fill(history);
-    history.troubles = recording.troubles().since(query.sinceMs);
+    query.detail = HistoryDetail::Outline;
+    return historyOf(recording, query);
+}
 
-    HistoryOutliner outliner(maker, query);
-    const Recording::Range range { query.sinceMs, query.untilMs };
-    Recording::Place place;
-    recording.visit(range, place, outliner);
-    const std::optional<quint64> unreadHolds = outliner.unreadHolds();
-    if (!unreadHolds) {
-        HistoryQuery ofAnyHolder = asked;
-        ofAnyHolder.holder.clear();
-        return remainingHistoryOf(
-            recording, ofAnyHolder, [](const RecordedName&, const HeldInterval&) { return true; });
+LockHistory latestHistoryOf(
+    Recording& recording, const HistoryQuery& query, const std::function<bool(LockHistory&)>& suffices)
+{
+    for (size_t segments = 2;; segments *= 10) {
+        const quint64 first = recording.startOfLast(segments, { query.sinceMs, query.untilMs });
+        LockHistory history = historyFrom(first, recording, query, usualBytesForTwo);
+        if (suffices(history) || first == 0)
+            return history;
     }
-
-    maker.finish(place.knownUntilMs, recording.continuesAfter(range, place));
-    history.unreadHolds = *unreadHolds;
-    noteUnrecordedEnds(history, recording, asked);
-    return wantedOf(std::move(history), query);
 }
 
 LockHistory remainingHistoryOf(
@@ -266,11 +262,7 @@ LockHistory remainingHistoryOf(
     history.troubles = recording.troubles().since(query.sinceMs);
 
     const auto takeWanted = [&](const HeldInterval& held) {
-        if (!isHeldInPeriod(held, query))
-            return true;
-        const bool isTaken = take(history.locks[held.lock], held);
-        history.unreadHolds += isTaken && held.isUnread ? 1 : 0;
-        return isTaken;
+        return !isHeldInPeriod(held, query) || take(history.locks[held.lock], held);
     };
     maker.shedTo(takeWanted, keptTokens);
     Recording::Place place;

@@ -123,7 +123,7 @@ struct LockHistory {
     QList<RecordedFilter> filters; ///< of the recording; each may have left out locks that were asked for
     QList<qint32> databases; ///< that were recorded at some time, in ascending order
     bool wasPolled = false; ///< changes were not announced at some time, so short holds may be missing
-    quint64 unreadHolds = 0; ///< historyOf(): holds without a known holder, counted before HistoryQuery::holder applies
+    quint64 unreadHolds = 0; ///< holds without a known holder, counted before HistoryQuery::holder applies
     quint64 unreadableKeys = 0; ///< the most keys at a time that the recorder was not permitted to read
     quint64 sampledKeys = 0; ///< the most keys at a time that sampling skipped
     bool wasScanned = false; ///< the recorder had a complete scan at some time
@@ -139,6 +139,13 @@ struct LockHistory {
     [[nodiscard]] ServerOrigin originOf(const HeldInterval& held) const;
 };
 
+/// How much of a LockHistory is needed. The less it is, the more of a recording is skipped.
+enum class HistoryDetail : quint8 {
+    Outline, ///< the coverage and the periods, without any lock or hold
+    Holders, ///< also who held each lock, for how long, and how that ended; renewals and waits are incomplete
+    Everything,
+};
+
 /// What is wanted; all that is set must hold.
 struct HistoryQuery : LockSelection {
     QString holder; ///< its token or a recorded prefix, its fingerprint (`#` is optional), or a part of its owner hints
@@ -147,6 +154,7 @@ struct HistoryQuery : LockSelection {
     qint64 lastMs = 0; ///< held within so long before the end of the recording; 0: whenever
     /// A further condition on a lock's key and family name; may be empty. Two threads can call it at once.
     std::function<bool(const QByteArray& key, const QByteArray& family)> filter {};
+    HistoryDetail detail = HistoryDetail::Everything;
 
     [[nodiscard]] bool selects(const QByteArray& lockKey, qint32 lockDatabase, const QByteArray& family) const
     {
@@ -156,13 +164,20 @@ struct HistoryQuery : LockSelection {
     [[nodiscard]] HistoryQuery in(Recording& recording) const;
 };
 
+inline constexpr qint64 usualBytesForTwo = mebibyte;
+
 /// Reads it out of a recording; a million events take some tenths of a second: not for the thread of a window. From so
 /// many bytes on, two threads share it; the result is the same.
-[[nodiscard]] LockHistory historyOf(Recording& recording, const HistoryQuery& query, qint64 bytesForTwo = 1 << 20);
+[[nodiscard]] LockHistory historyOf(
+    Recording& recording, const HistoryQuery& query, qint64 bytesForTwo = usualBytesForTwo);
 
-/// historyOf() for a caller that needs only the coverage and the periods. The locks, holds, owners, waits and overlaps
-/// are empty or incomplete, so the memory does not grow with the number of holds. Blocks.
-[[nodiscard]] LockHistory outlineOf(Recording& recording, const HistoryQuery& query);
+/// historyOf() with HistoryDetail::Outline. The memory does not grow with the number of holds. Blocks.
+[[nodiscard]] LockHistory outlineOf(Recording& recording, HistoryQuery query);
+
+/// historyOf() for ever longer ends of the query's period, until `suffices` returns true or the period is whole.
+/// `suffices` gets each history, and may change it. Blocks.
+[[nodiscard]] LockHistory latestHistoryOf(
+    Recording& recording, const HistoryQuery& query, const std::function<bool(LockHistory&)>& suffices);
 
 /// Gets a hold that has ended, possibly several times, and returns whether the history can do without it.
 using HoldTaker = std::function<bool(const RecordedName& name, const HeldInterval& held)>;

@@ -232,6 +232,12 @@ quint64 Recording::middleOf(const Range& range)
     return middle;
 }
 
+quint64 Recording::startOfLast(size_t count, const Range& range)
+{
+    const std::vector<Segment> segments = segmentsIn(range);
+    return segments.size() > count ? segments[segments.size() - count].sequence : 0;
+}
+
 qint64 Recording::visitNew(Place& place, Visitor& visitor)
 {
     const std::vector<Segment> segments = m_file->segments();
@@ -254,21 +260,52 @@ bool Recording::canGoOn(const Place& place)
         && segments.front().startMs == place.firstStartMs && segments.back().sequence >= place.lastSegment;
 }
 
-void Recording::visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor)
+std::optional<SegmentDigest> Recording::digestTakenBy(Visitor& visitor, const Segment& segment, qint64 untilMs)
 {
-    if (segment.sequence != place.lastSegment) {
-        place.reader = std::make_shared<EntryReader>(visitor);
-        place.open.emplace(segment);
-        const bool goesOn = place.wasGood && !segment.beginsRecording && place.lastSegment + 1 == segment.sequence;
-        visitor.onSegment(place.reader, goesOn, place.knownUntilMs);
-    }
+    if (!visitor.wantsDigests() || segment.endMs > untilMs)
+        return std::nullopt;
+
+    const std::optional<SegmentDigest> digest
+        = SegmentDigest::decode(m_file->digestOf(segment, DigestMaker::mostBytes));
+    // The index has the time of the last heartbeat, and entries can be later.
+    const bool endsInRange = digest && digest->lastMs() <= untilMs;
+    return endsInRange && visitor.takeDigest(*digest, segment.startMs) ? digest : std::nullopt;
+}
+
+SegmentReader::End Recording::readEntries(const Segment& segment, qint64 untilMs, Place& place, const Visitor& visitor)
+{
     bool isGood = true;
     const SegmentReader::End end = m_file->read(segment, *place.open, [&](QByteArrayView entries) {
         isGood = place.reader->read(entries, untilMs);
         return isGood && !place.reader->isPast() && visitor.wantsMore() && isWanted();
     });
+    return isGood ? end : SegmentReader::End::Damaged;
+}
+
+SegmentReader::End Recording::readOutline(const Segment& segment, const SegmentDigest& digest, EntryReader& reader)
+{
+    const SegmentReader::End end = m_file->read(
+        segment, [&reader](QByteArrayView entries) { return reader.readState(entries) && !reader.hasState(); });
+    if (end == SegmentReader::End::Gone)
+        return end;
+    const bool isGood = reader.hasState() && reader.read(digest.outline());
+    return isGood ? SegmentReader::End::Whole : SegmentReader::End::Damaged;
+}
+
+void Recording::visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor)
+{
+    std::optional<SegmentDigest> digest;
+    if (segment.sequence != place.lastSegment) {
+        place.reader = std::make_shared<EntryReader>(visitor);
+        place.open.emplace(segment);
+        const bool goesOn = place.wasGood && !segment.beginsRecording && place.lastSegment + 1 == segment.sequence;
+        visitor.onSegment(place.reader, goesOn, place.knownUntilMs);
+        digest = digestTakenBy(visitor, segment, untilMs);
+    }
+    const SegmentReader::End end
+        = digest ? readOutline(segment, *digest, *place.reader) : readEntries(segment, untilMs, place, visitor);
     place.lastSegment = segment.sequence;
-    place.wasGood = isGood && end != SegmentReader::End::Damaged && end != SegmentReader::End::Gone;
+    place.wasGood = end != SegmentReader::End::Damaged && end != SegmentReader::End::Gone;
     place.knownUntilMs = place.wasGood ? std::min(untilMs, std::max(place.reader->nowMs(), endMs))
                                        : std::max(place.reader->nowMs(), std::min(segment.startMs, untilMs));
     if (!place.wasGood && end != SegmentReader::End::Gone)

@@ -61,6 +61,11 @@ public:
         virtual void onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs) = 0;
         /// False stops.
         [[nodiscard]] virtual bool wantsMore() const { return true; }
+        /// Whether takeDigest() can ever return true. Looking for a digest costs about a twentieth of a read.
+        [[nodiscard]] virtual bool wantsDigests() const { return false; }
+        /// Follows onSegment() if the segment has a digest and ends within the range. If it returns true, the visitor
+        /// gets only the segment's initial state and the entries that concern no lock.
+        [[nodiscard]] virtual bool takeDigest(const SegmentDigest& /*digest*/, qint64 /*startMs*/) { return false; }
     };
     /// From the segment on that was being written at `sinceMs`, until the first entry that is later than `untilMs`.
     struct Range {
@@ -87,6 +92,8 @@ public:
     [[nodiscard]] qint64 bytesOf(const Range& range);
     /// The segment at which a second thread may begin, so that each has about half of it; 0: it is one piece.
     [[nodiscard]] quint64 middleOf(const Range& range);
+    /// The sequence at which the last `count` segments of the range begin; 0 if the range has no more than that.
+    [[nodiscard]] quint64 startOfLast(size_t count, const Range& range);
     /// For another thread.
     [[nodiscard]] Result<Recording> openAgain() const { return open(m_file->path()); }
 
@@ -109,6 +116,11 @@ private:
     [[nodiscard]] qint64 endOf(const Segment& segment, bool isLast);
     [[nodiscard]] qint64 coveredUntil(const Segment& segment, const std::vector<Segment>& all);
     void visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor);
+    [[nodiscard]] std::optional<SegmentDigest> digestTakenBy(Visitor& visitor, const Segment& segment, qint64 untilMs);
+    [[nodiscard]] SegmentReader::End readEntries(
+        const Segment& segment, qint64 untilMs, Place& place, const Visitor& visitor);
+    [[nodiscard]] SegmentReader::End readOutline(
+        const Segment& segment, const SegmentDigest& digest, EntryReader& reader);
     [[nodiscard]] std::vector<Segment> segmentsIn(const Range& range);
 
     std::function<bool()> m_isWanted;

@@ -239,6 +239,7 @@ private:
         if (continues || m_scope.sourceContinues)
             writeScope(true);
         m_entries.flush();
+        note(m_segments->appendDigest(m_entries.takeDigest()));
         note(m_segments->tick(knownUntilMs));
     }
     void writeScope(bool continues)

@@ -176,6 +176,19 @@ quint64 changedFields(const LockRecord& now, const LockRecord& before)
     return fields;
 }
 
+/// The TTLs and counts of the holders change with each renewal, and are not compared.
+bool haveSameHolders(const LockRecord& now, const LockRecord& before)
+{
+    if (now.hasToken != before.hasToken || now.token != before.token || now.mode != before.mode
+        || now.extras->holderCount != before.extras->holderCount)
+        return false;
+
+    const auto& holders = now.extras->holders;
+    const auto& earlier = before.extras->holders;
+    return holders == earlier
+        || (holders && earlier && std::ranges::equal(*holders, *earlier, {}, &LockHolder::token, &LockHolder::token));
+}
+
 QCborMap mapOf(const NodeStatus& node)
 {
     QCborMap map { { QStringLiteral("name"), node.name }, { QStringLiteral("link"), int(node.link) },
@@ -312,7 +325,38 @@ void EntryWriter::begin(quint8 tag)
     constexpr qsizetype enough = 8 * 1024;
     if (m_out.size() >= enough)
         flush();
+    m_entryStart = m_out.size();
     m_out.byte(tag);
+}
+
+void EntryWriter::outlineTime()
+{
+    BytePacker time;
+    time.byte(TimeTag);
+    time.number(quint64(m_nowMs - std::exchange(m_outlinedMs, m_nowMs)));
+    m_digest.addToOutline(time.written());
+}
+
+/// Copies the entry that has just been written.
+void EntryWriter::outlineEntry()
+{
+    outlineTime();
+    m_digest.addToOutline(QByteArrayView(m_out.written()).sliced(m_entryStart));
+}
+
+/// The number of possible locks changes all the time in a busy cache, and no history uses it.
+bool EntryWriter::repeatsOutlinedStatus(WatchStatus status)
+{
+    status.possible = 0;
+    const QByteArray bytes = QCborValue(mapOf(status)).toCbor();
+    const bool isSame = std::exchange(m_outlinedStatus, bytes) == bytes;
+    return isSame && status.link == LinkState::Ready && !status.gapOpen;
+}
+
+QByteArray EntryWriter::takeDigest()
+{
+    outlineTime();
+    return std::exchange(m_digest, {}).encode(m_nowMs);
 }
 
 void EntryWriter::flush()
@@ -329,7 +373,9 @@ void EntryWriter::restart(qint64 nowMs)
     m_tracedClients.clear();
     m_status.clear();
     m_replication = {};
-    m_nowMs = 0;
+    m_digest = {};
+    m_outlinedStatus.clear();
+    m_nowMs = m_outlinedMs = 0;
     setTime(nowMs);
 }
 
@@ -364,6 +410,8 @@ void EntryWriter::status(const WatchStatus& current)
     m_status = bytes;
     begin(StatusTag);
     m_out.bytes(bytes);
+    if (m_digest.hasState() && !repeatsOutlinedStatus(status))
+        outlineEntry();
 }
 
 quint64 EntryWriter::textNumber(const QByteArray& text)
@@ -421,6 +469,7 @@ void EntryWriter::tellTracedClient(const LockRecord& record)
     if (!host.isEmpty())
         holder.owner.append({ "traced_host", host });
     writeHolder(print, holder);
+    m_digest.noteChange(record.id.slot, LockChange::Holders);
 }
 
 void EntryWriter::writeHolder(TokenPrint print, const RecordedHolder& holder)
@@ -438,13 +487,15 @@ void EntryWriter::writeHolder(TokenPrint print, const RecordedHolder& holder)
 void EntryWriter::name(quint32 slot, const RecordedName& name)
 {
     const quint64 family = textNumber(name.family);
+    const QByteArrayView key = QByteArrayView(name.key).first(std::min(name.key.size(), mostKeyBytes));
+    m_digest.noteName(slot, key);
     begin(NameTag);
     m_out.number(slot);
     m_out.signedNumber(name.database);
     m_out.number(name.node);
     m_out.number(family);
     m_out.byte(quint8(name.type));
-    m_out.bytes(QByteArrayView(name.key).first(std::min(name.key.size(), mostKeyBytes)));
+    m_out.bytes(key);
 }
 
 void EntryWriter::optionalTime(bool isKnown, SteadyTime time, SteadyTime now)
@@ -465,6 +516,8 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
                                   : changedFields(record, fresh) | FirstSeenField | VerifiedField | WholeField;
     if (fields == 0)
         return;
+    const bool keepsHolders = before && haveSameHolders(record, *before);
+    m_digest.noteChange(record.id.slot, keepsHolders ? LockChange::Details : LockChange::Holders);
     const PublicToken token = fields & TokenField ? PublicToken(record).recorded() : PublicToken();
     if (token)
         tell(token);
@@ -571,6 +624,7 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
 
 void EntryWriter::gone(quint32 slot)
 {
+    m_digest.noteChange(slot, LockChange::Holders);
     begin(GoneTag);
     m_out.number(slot);
 }
@@ -592,6 +646,10 @@ void EntryWriter::event(const LockEvent& event)
         tell(token);
     if (previous)
         tell(previous);
+    m_digest.noteChange(
+        event.id.slot, event.kind == LockEventKind::Renewed ? LockChange::Details : LockChange::Holders);
+    if (beginsUnreadHold(event))
+        m_digest.noteUnreadHold();
     writeLength(event);
     begin(EventTag);
     m_out.number(event.id.slot);
@@ -622,29 +680,51 @@ void EntryWriter::gap(const RecordedGap& gap)
     m_out.byte(quint8(gap.reason));
     m_out.number(quint64(std::max<qint64>(gap.sinceMs, 0)));
     m_out.number(quint64(std::max<qint64>(gap.untilMs, 0)));
+    outlineEntry();
 }
 
 void EntryWriter::clockSet(qint64 byMs)
 {
     begin(ClockSetTag);
     m_out.signedNumber(byMs);
+    outlineEntry();
 }
 
 void EntryWriter::scope(const RecordedScope& scope)
 {
     begin(ScopeTag);
     m_out.bytes(encodeScope(scope));
+    outlineEntry();
 }
 
-void EntryWriter::damage() { begin(DamageTag); }
+void EntryWriter::damage()
+{
+    begin(DamageTag);
+    outlineEntry();
+}
 
-void EntryWriter::stateEnds() { begin(StateEndsTag); }
+void EntryWriter::stateEnds()
+{
+    begin(StateEndsTag);
+    m_digest.endState();
+    m_outlinedMs = m_nowMs;
+}
 
 bool EntryReader::read(QByteArrayView entries, qint64 untilMs)
 {
     ByteUnpacker in(entries);
     while (!in.isAtEnd() && !m_isPast) {
         if (!readEntry(in, untilMs) || !in.isGood())
+            return false;
+    }
+    return true;
+}
+
+bool EntryReader::readState(QByteArrayView entries)
+{
+    ByteUnpacker in(entries);
+    while (!in.isAtEnd() && !m_hasState) {
+        if (!readEntry(in, std::numeric_limits<qint64>::max()) || !in.isGood())
             return false;
     }
     return true;
@@ -702,6 +782,7 @@ bool EntryReader::readEntry(ByteUnpacker& in, qint64 untilMs)
         m_receiver.onClockSet(in.signedNumber());
         return true;
     case StateEndsTag:
+        m_hasState = true;
         m_receiver.onStateEnds();
         return true;
     default:

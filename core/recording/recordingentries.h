@@ -8,6 +8,7 @@
 #include "recording/recordedlock.h"
 #include "recording/recordedreplication.h"
 #include "recording/recordedscope.h"
+#include "recording/segmentdigest.h"
 #include "recording/segmentholders.h"
 
 #include <QHash>
@@ -19,6 +20,12 @@
 namespace lockscope {
 
 // What the stream of a segment says, entry by entry; recordingentries.cpp defines the bytes.
+
+/// Whether a LockEvent or RecordedEvent is the start of a hold that ended before its holder could be read.
+template <typename Event> [[nodiscard]] bool beginsUnreadHold(const Event& event)
+{
+    return event.unread && (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::Found);
+}
 
 /// What becomes of tokens on their way into a recording. This one is for those that a watch tells; one thread.
 class TokenSource {
@@ -77,9 +84,14 @@ public:
     void stateEnds(); ///< everything that lived at the segment's start has been told
 
     void flush(); ///< hands the sink what it does not have yet
+    /// For SegmentWriter::appendDigest(): what has been written since restart(). No entry may follow in that segment.
+    [[nodiscard]] QByteArray takeDigest();
 
 private:
     void begin(quint8 tag);
+    void outlineTime();
+    void outlineEntry();
+    [[nodiscard]] bool repeatsOutlinedStatus(WatchStatus status);
     [[nodiscard]] quint64 textNumber(const QByteArray& text);
     void tell(const PublicToken& token);
     void tellTracedClient(const LockRecord& record);
@@ -97,6 +109,10 @@ private:
     QHash<TokenPrint, QString> m_tracedClients;
     QByteArray m_status;
     RecordedReplication m_replication;
+    DigestMaker m_digest;
+    qsizetype m_entryStart = 0; // of the last entry in m_out
+    qint64 m_outlinedMs = 0; // the time at the end of the digest's outline
+    QByteArray m_outlinedStatus;
 };
 
 class EntryReader;
@@ -130,6 +146,9 @@ public:
     }
     /// Some whole entries, until one is later than `untilMs`. False: they are damaged; what was told is good.
     [[nodiscard]] bool read(QByteArrayView entries, qint64 untilMs = std::numeric_limits<qint64>::max());
+    /// As read(), but stops at the end of the segment's initial state.
+    [[nodiscard]] bool readState(QByteArrayView entries);
+    [[nodiscard]] bool hasState() const { return m_hasState; } ///< the initial state has been read
     [[nodiscard]] bool isPast() const { return m_isPast; } ///< an entry was later than `untilMs`
 
     [[nodiscard]] qint64 nowMs() const { return m_nowMs; }
@@ -170,6 +189,7 @@ private:
     EntryReceiver& m_receiver;
     qint64 m_nowMs = 0;
     bool m_isPast = false;
+    bool m_hasState = false;
     quint64 m_length = 0; // for the next event, as encoded; 0: none
     std::vector<QByteArray> m_texts;
     SegmentHolders m_holders;

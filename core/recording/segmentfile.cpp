@@ -29,8 +29,8 @@
 
 // Segments are used instead of SQLite. For a million events, they took 0.63 s of CPU and 15.8 MB, and SQLite took 0.88
 // s and 20.0 MB. With SQLite, a long-lived reader lets the WAL grow, and a damaged first page loses everything. Here,
-// damage affects one segment, readers take no lock, and the file can be copied while it is written. The drawback is
-// that queries over weeks of data have no index by key.
+// damage affects one segment, readers take no lock, and the file can be copied while it is written. In place of an
+// index by key, each closed segment has a digest.
 //
 // The file format. Version 2 only adds to version 1. Numbers are little-endian, and times are Unix milliseconds.
 //
@@ -51,6 +51,10 @@
 // uncompressed data. Each chunk is preceded by its length and a CRC-32 of the sequence (as a varint) and the chunk, 4
 // bytes each. Entries consist of a type byte and varints, zigzag-encoded if signed; recordingentries.cpp defines the
 // types.
+//
+// A closed segment may end with a digest, which segmentdigest.cpp defines. One chunk then ends the zstd frame, and the
+// compressed digest follows in skippable frames, one in each chunk. A zstd decoder produces no output for these chunks,
+// so a reader that does not know digests reads the segment unchanged.
 
 namespace lockscope {
 
@@ -71,6 +75,7 @@ constexpr int segmentsAtLeast = 24; // so that what goes at a time is less than 
 constexpr int segmentsAtMost = 100; // of full ones, so that the table has room for those that time ended
 constexpr quint32 beginsRecordingFlag = 1;
 constexpr qint64 mostPackedBytes = ZSTD_COMPRESSBOUND(mostChunkBytes) + 64; // of a chunk
+constexpr qsizetype skippableHeaderBytes = 8; // zstd's magic number and the length
 constexpr qsizetype bufferBytes = 256 * 1024; // read at a time
 constexpr qsizetype piecesBytes = 256 * 1024; // unpacked at a time
 constexpr int piecesBeforeThread = 2; // less than that is read faster than a thread begins
@@ -224,6 +229,39 @@ std::optional<QByteArrayView> chunkIn(QByteArrayView bytes, quint64 sequence)
     return chunkChecksum(sequence, payload) == takeFixed<quint32>(bytes, 4) ? std::optional(payload) : std::nullopt;
 }
 
+QByteArray skippableFrameOf(QByteArrayView content)
+{
+    QByteArray frame;
+    putFixed(frame, quint32(ZSTD_MAGIC_SKIPPABLE_START));
+    putFixed(frame, quint32(content.size()));
+    return frame.append(content);
+}
+
+/// No other chunk can start with these bytes, because they would announce a block that exceeds zstd's limit.
+bool isSkippableFrame(QByteArrayView chunk)
+{
+    return chunk.size() >= skippableHeaderBytes && takeFixed<quint32>(chunk, 0) == ZSTD_MAGIC_SKIPPABLE_START;
+}
+
+/// Both return nothing on failure.
+QByteArray packedDigest(QByteArrayView digest)
+{
+    QByteArray packed(qsizetype(ZSTD_compressBound(size_t(digest.size()))), Qt::Uninitialized);
+    const size_t size
+        = ZSTD_compress(packed.data(), size_t(packed.size()), digest.data(), size_t(digest.size()), compressionLevel);
+    return ZSTD_isError(size) ? QByteArray() : packed.first(qsizetype(size));
+}
+
+QByteArray unpackedDigest(QByteArrayView packed, qsizetype mostBytes)
+{
+    const unsigned long long announced = ZSTD_getFrameContentSize(packed.data(), size_t(packed.size()));
+    if (announced > quint64(mostBytes)) // as are zstd's error values
+        return {};
+    QByteArray digest(qsizetype(announced), Qt::Uninitialized);
+    const size_t size = ZSTD_decompress(digest.data(), size_t(digest.size()), packed.data(), size_t(packed.size()));
+    return size == announced ? digest : QByteArray();
+}
+
 } // namespace
 
 Result<std::vector<Segment>> segmentsOfHead(QByteArrayView head)
@@ -294,11 +332,11 @@ struct SegmentWriter::Compressor {
         ZSTD_CCtx_setParameter(context.get(), ZSTD_c_compressionLevel, compressionLevel);
     }
     /// Everything until here can be read from what it answers.
-    [[nodiscard]] QByteArrayView pack(QByteArrayView raw)
+    [[nodiscard]] QByteArrayView pack(QByteArrayView raw, ZSTD_EndDirective end = ZSTD_e_flush)
     {
         ZSTD_inBuffer input { raw.data(), size_t(raw.size()), 0 };
         ZSTD_outBuffer output { out.data(), size_t(out.size()), 0 };
-        const size_t left = ZSTD_compressStream2(context.get(), &output, &input, ZSTD_e_flush);
+        const size_t left = ZSTD_compressStream2(context.get(), &output, &input, end);
         return left == 0 ? QByteArrayView(out.constData(), qsizetype(output.pos)) : QByteArrayView();
     }
 };
@@ -598,9 +636,25 @@ Status SegmentWriter::closeSegment()
     return closed.length > 0 ? writePlace(m_place, closed) : release(m_place);
 }
 
-Status SegmentWriter::append(QByteArrayView raw)
+Status SegmentWriter::append(QByteArrayView raw) { return writeChunk(m_compressor->pack(raw)); }
+
+Status SegmentWriter::appendDigest(QByteArrayView digest)
 {
-    const QByteArrayView packed = m_compressor->pack(raw);
+    if (m_segment.isFree() || digest.isEmpty() || segmentBytes() < leastDigestedBytes)
+        return {};
+    const QByteArray packed = packedDigest(digest);
+    const bool fits = m_end + packed.size() + mostChunkBytes <= fileLimit(); // the last term covers the headers
+    if (!fits || packed.size() > segmentBytes() / 4)
+        return {};
+
+    Status written = writeChunk(m_compressor->pack({}, ZSTD_e_end));
+    for (qsizetype at = 0; written && at < packed.size(); at += mostChunkBytes)
+        written = writeChunk(skippableFrameOf(packed.mid(at, mostChunkBytes)));
+    return written;
+}
+
+Status SegmentWriter::writeChunk(QByteArrayView packed)
+{
     if (packed.isEmpty())
         return fault(QStringLiteral("zstd"));
     QByteArray chunk;
@@ -731,6 +785,24 @@ QByteArrayView SegmentReader::chunkAt(const Segment& segment, qint64 offset)
     m_buffer.resize(std::max<ssize_t>(size, 0));
     m_bufferOffset = offset;
     return chunkIn(m_buffer, segment.sequence).value_or(QByteArrayView());
+}
+
+QByteArray SegmentReader::digestOf(const Segment& segment, qsizetype mostBytes)
+{
+    if (segment.isDamaged || segment.length < leastDigestedBytes)
+        return {};
+
+    m_buffer.clear();
+    QByteArray packed;
+    for (qint64 offset = segment.offset; offset < segment.offset + segment.length;) {
+        const QByteArrayView chunk = chunkAt(segment, offset);
+        if (chunk.isEmpty() || packed.size() > mostBytes)
+            return {};
+        if (isSkippableFrame(chunk))
+            packed.append(chunk.sliced(skippableHeaderBytes));
+        offset += chunkHeaderBytes + chunk.size();
+    }
+    return unpackedDigest(packed, mostBytes);
 }
 
 /// One piece more; an answer: there is none, and why.

@@ -54,6 +54,8 @@ inline constexpr qint64 placeBytes = 48;
 inline constexpr qint64 dataStart = headerBytes + places * placeBytes;
 /// Of raw bytes that are compressed and written together.
 inline constexpr qsizetype mostChunkBytes = 24 * 1024;
+/// A shorter segment is read so quickly that it gets no digest.
+inline constexpr qint64 leastDigestedBytes = 16 * 1024;
 } // namespace segmentfile
 
 /// The one writer of a recording. Blocks while it writes; one thread. A kill at any moment costs what was not yet
@@ -79,6 +81,9 @@ public:
     [[nodiscard]] bool isAtStart() const { return m_segment.offset == segmentfile::dataStart; }
     /// At most mostChunkBytes.
     [[nodiscard]] Status append(QByteArrayView raw);
+    /// Stores a summary of the open segment at its end; nothing may be appended afterwards. The digest is omitted if it
+    /// is empty, does not fit, or would add more than a quarter to the segment.
+    [[nodiscard]] Status appendDigest(QByteArrayView digest);
     /// Says that everything until now is recorded, and lets go of what is too old. At least once a second. Errors: the
     /// file was deleted or truncated, or the disk refuses.
     [[nodiscard]] Status tick(qint64 nowMs);
@@ -95,6 +100,7 @@ private:
     [[nodiscard]] Status writePlace(size_t place, const Segment& segment);
     [[nodiscard]] Status checkNotTruncated();
     [[nodiscard]] Status writeAt(qint64 offset, QByteArrayView bytes);
+    [[nodiscard]] Status writeChunk(QByteArrayView packed);
     [[nodiscard]] Status makeRoom(qint64 from, qint64 to);
     [[nodiscard]] Status release(size_t place);
     [[nodiscard]] Status closeSegment();
@@ -165,6 +171,9 @@ public:
         SegmentPlace start(segment);
         return read(segment, start, receiver);
     }
+    /// What appendDigest() got, if that was at most `mostBytes`. Empty if the segment has no digest, is open, or is
+    /// damaged anywhere: all of its checksums are verified.
+    [[nodiscard]] QByteArray digestOf(const Segment& segment, qsizetype mostBytes);
     [[nodiscard]] qint64 fileBytes() const { return m_file.size(); }
     [[nodiscard]] QString path() const { return m_file.fileName(); }
     /// Whether the file is still the one of that name.

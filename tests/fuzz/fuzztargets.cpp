@@ -133,6 +133,12 @@ void fuzz::recording(QByteArrayView bytes)
         ++live;
     });
     require(isWhole || live <= bytes.size(), "no lock comes out of nothing");
+
+    if (const std::optional<SegmentDigest> digest = SegmentDigest::decode(bytes)) {
+        const bool hasOtherHolders = digest->mayHaveChanged(bytes, LockChange::Holders);
+        require(!hasOtherHolders || digest->mayHaveChanged(bytes, LockChange::Details), "a new holder is a change");
+        std::ignore = reader.read(digest->outline());
+    }
 }
 
 void fuzz::uri(QByteArrayView bytes)

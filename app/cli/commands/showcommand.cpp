@@ -89,7 +89,7 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
     const LockPlace place(impact.seen.database, impact.seen.key);
     const std::shared_ptr<const Recall> recall
         = session.recall({ .extent = RecallQuery::Extent::Everything, .needsGroups = false }, defaultRecallPeriod);
-    const LockHistory history = recordedHistoryOf(
+    const LockHistory history = lastRecordedHoldsOf(
         recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
 
     const CardContext context = showContextOf(impact, invocation);

@@ -81,6 +81,31 @@ QString rememberedNamesText(const QStringList& names)
     return others > 0 ? RememberedFactWords::tr("%1 and %2 more").arg(listed, QString::number(others)) : listed;
 }
 
+HistoryQuery queryOfPlace(const LockPlace& place, qint64 sinceMs)
+{
+    HistoryQuery query;
+    query.database = place.first;
+    query.key = place.second;
+    query.sinceMs = sinceMs;
+    return query;
+}
+
+void dropHoldsOfOtherServers(LockHistory& history, const ServerLineage& lineage)
+{
+    markOrigins(history, lineage);
+    std::erase_if(history.intervals,
+        [&history](const HeldInterval& held) { return history.originOf(held) == ServerOrigin::OtherServer; });
+}
+
+/// A hold that began before the history may have a part that was not read.
+bool containsLastHolds(const LockHistory& history)
+{
+    const auto isWhole = [&history](const HeldInterval& held) {
+        return held.hasEnded() && held.isFromKnown && held.fromMs > history.firstMs;
+    };
+    return std::ranges::count_if(history.intervals, isWhole) >= mostEndedHolds;
+}
+
 } // namespace
 
 LockHistory recordedHistoryOf(const QString& recording, const LockPlace& place, qint64 sinceMs,
@@ -90,16 +115,26 @@ LockHistory recordedHistoryOf(const QString& recording, const LockPlace& place, 
     if (!read)
         return {};
 
-    HistoryQuery query;
-    query.database = place.first;
-    query.key = place.second;
-    query.sinceMs = sinceMs;
-    LockHistory history = historyOf(*read, query);
-
-    markOrigins(history, lineage);
-    std::erase_if(history.intervals,
-        [&history](const HeldInterval& held) { return history.originOf(held) == ServerOrigin::OtherServer; });
+    LockHistory history = historyOf(*read, queryOfPlace(place, sinceMs));
+    dropHoldsOfOtherServers(history, lineage);
     noteForcedEnds(history, audited);
+    noteAnnouncedEnds(history, announcementsBeside(recording));
+    return history;
+}
+
+LockHistory lastRecordedHoldsOf(
+    const QString& recording, const LockPlace& place, qint64 sinceMs, const ServerLineage& lineage)
+{
+    Result<Recording> read = Recording::open(recording);
+    if (!read)
+        return {};
+
+    HistoryQuery query = queryOfPlace(place, sinceMs);
+    query.detail = HistoryDetail::Holders;
+    LockHistory history = latestHistoryOf(*read, query, [&lineage](LockHistory& latest) {
+        dropHoldsOfOtherServers(latest, lineage);
+        return containsLastHolds(latest);
+    });
     noteAnnouncedEnds(history, announcementsBeside(recording));
     return history;
 }

@@ -23,7 +23,11 @@ struct RememberedFacts {
 [[nodiscard]] LockHistory recordedHistoryOf(const QString& recording, const LockPlace& place, qint64 sinceMs,
     const ServerLineage& lineage, const QList<AuditEntry>& audited = {});
 
-/// `present` describes the key now, `history` is from recordedHistoryOf(), and `problems` are those of a Recall.
+/// As recordedHistoryOf(), but reads only as much as rememberedFactsOf() needs.
+[[nodiscard]] LockHistory lastRecordedHoldsOf(
+    const QString& recording, const LockPlace& place, qint64 sinceMs, const ServerLineage& lineage);
+
+/// `present` describes the key now, `history` is from lastRecordedHoldsOf(), and `problems` are those of a Recall.
 [[nodiscard]] RememberedFacts rememberedFactsOf(
     const FactSheet& present, const LockHistory& history, const std::vector<Problem>& problems);
 /// `earlier holders: export-1, export-2; waiters during incidents: export-3`. Translated; empty if no client is known.

@@ -8,6 +8,7 @@
 #include "recording/recordedcoverage.h"
 #include "recording/segmentholders.h"
 #include "recording/summedhistory.h"
+#include "reports/facts/rememberedfacts.h"
 #include "reports/recordingjson.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
@@ -17,6 +18,7 @@
 #include <QTemporaryDir>
 
 #include <array>
+#include <bit>
 #include <limits>
 
 using namespace lockscope;
@@ -25,6 +27,11 @@ namespace {
 
 constexpr qint64 recordedFromMs = 1'700'000'000'000;
 constexpr qint64 oneThread = std::numeric_limits<qint64>::max();
+
+QByteArray keyInSlot(quint32 slot)
+{
+    return "lock:" + QByteArray::number(slot % 3) + ":job:" + QByteArray::number(slot);
+}
 
 /// Writes random changes of a few locks, in segments of about 10 seconds. The file is complete after destruction.
 class RandomRecorder {
@@ -47,12 +54,33 @@ public:
             const quint32 slot = m_random.bounded(quint32(m_locks.size()));
             if (hasIrregularities && m_random.bounded(50) == 0)
                 disturb(slot);
-            else if (m_locks[slot])
-                change(slot);
-            else if (m_random.bounded(4) == 0)
-                holdUnread(slot, true);
             else
-                acquire(slot);
+                advance(slot);
+        }
+    }
+    /// Fills segments that get a digest. The last lock changes all the time, and each earlier one a quarter as often.
+    void recordBusily(int segments, bool hasIrregularities)
+    {
+        constexpr int stepsPerSegment = 2500;
+        for (quint32 slot = 0; slot < m_locks.size(); ++slot)
+            acquire(slot);
+        for (int step = 0; step < segments * stepsPerSegment; ++step) {
+            m_nowMs += 1 + m_random.bounded(7);
+            const auto slot = quint32(std::max(7 - std::countr_zero(m_random.generate()) / 2, 0));
+            if (hasIrregularities && m_random.bounded(stepsPerSegment / 2) == 0)
+                disturb(m_random.bounded(quint32(m_locks.size())));
+            else
+                advance(slot);
+        }
+    }
+    /// Meanwhile, the first lock is only renewed, and the number of possible locks changes with each step.
+    void recordBesideRenewedLock(int steps)
+    {
+        acquire(0);
+        for (int step = 0; step < steps; ++step) {
+            m_nowMs += 1;
+            ++m_possibleLocks;
+            step % 100 == 0 ? renew(0) : advance(1);
         }
     }
     void setServer(const ServerIdentity& server) { m_server = server; }
@@ -74,6 +102,7 @@ private:
         delta.status.link = LinkState::Ready;
         delta.status.listening = ListenMode::Notifications;
         delta.status.completeness.complete = true;
+        delta.status.possible = m_possibleLocks;
         if (!m_server.runId.isEmpty())
             delta.status.nodes.emplace_back().identity = m_server;
         m_writer->write(delta, pastTime(m_nowMs), m_nowMs + m_clockSetMs);
@@ -82,7 +111,7 @@ private:
     {
         LockRecord record;
         record.id = { slot, ++m_holds };
-        record.key = "lock:" + QByteArray::number(slot % 3) + ":job:" + QByteArray::number(slot);
+        record.key = keyInSlot(slot);
         record.token = "web-" + QByteArray::number(slot) + ":4242:" + QByteArray::number(100'000'000 + m_holds, 16);
         record.family = FamilyRegistry::instance().byName("plain");
         record.firstSeen = record.acquiredAt = record.verifiedAt = pastTime(m_nowMs);
@@ -125,6 +154,24 @@ private:
         delta.events.push_back(acquired);
         if (hasEnding)
             delta.events.push_back(released);
+        write(delta);
+    }
+    void advance(quint32 slot)
+    {
+        if (m_locks[slot])
+            change(slot);
+        else if (m_random.bounded(4) == 0)
+            holdUnread(slot, true);
+        else
+            acquire(slot);
+    }
+    void renew(quint32 slot)
+    {
+        LockRecord& lock = *m_locks[slot];
+        lock.deadline = pastTime(m_nowMs + 30'000);
+        LockDelta delta;
+        delta.events = { changeOf(lock, LockEventKind::Renewed) };
+        delta.changed = { lock };
         write(delta);
     }
     void change(quint32 slot)
@@ -194,6 +241,7 @@ private:
     qint64 m_nowMs;
     qint64 m_clockSetMs = 0;
     quint32 m_holds = 0;
+    quint64 m_possibleLocks = 0;
     ServerIdentity m_server;
     std::array<std::optional<LockRecord>, 8> m_locks;
     TokenSource m_tokens { usualTokenPrefix };
@@ -281,6 +329,32 @@ QByteArrayList statisticsLines(
     return lines;
 }
 
+/// What `show` says about earlier holds.
+QStringList lastHoldLines(const LockHistory& history)
+{
+    const RememberedFacts facts = rememberedFactsOf({}, history, {});
+    QStringList lines = facts.holders;
+    for (const auto& [ending, atMs, lengthMs, isLengthExact, isCertain] : facts.lastHolds) {
+        lines += QStringLiteral("%1 at %2 after %3 ms, %4 %5")
+                     .arg(int(ending))
+                     .arg(atMs)
+                     .arg(lengthMs.value_or(-1))
+                     .arg(int(isLengthExact))
+                     .arg(int(isCertain));
+    }
+    return lines;
+}
+
+/// How often a read has asked whether to go on, which it does for each chunk whose entries it decodes.
+int chunksReadBy(Recording& recording, const std::function<void()>& read)
+{
+    int chunks = 0;
+    recording.readWhile([&chunks] { return ++chunks > 0; });
+    read();
+    recording.readWhile({});
+    return chunks;
+}
+
 QByteArray encodedHost(const QByteArray& host)
 {
     BytePacker hints;
@@ -298,6 +372,12 @@ class QuickReadsTest : public QObject {
 private Q_SLOTS:
     void answersAreThoseOfAWholeRead_data();
     void answersAreThoseOfAWholeRead();
+    void digestsChangeNoAnswer_data() { answersAreThoseOfAWholeRead_data(); }
+    void digestsChangeNoAnswer();
+    void aDamagedSegmentIsOneGap();
+    void smallQuestionsSkipSegments();
+    void theLastHoldsOfABusyKeyAreInTheLastSegments();
+    void aDigestFindsEveryChangedKey();
     void anOutlineReadsOnceAndKeepsNoHold();
     void statisticsKeepAboutOneSegmentOfHolds();
     void onlyWantedHoldersAreDecoded();
@@ -345,6 +425,120 @@ void QuickReadsTest::answersAreThoseOfAWholeRead()
             }
         }
     }
+}
+
+void QuickReadsTest::digestsChangeNoAnswer()
+{
+    QFETCH(const bool, hasIrregularities);
+    QFETCH(const int, harm);
+    QRandomGenerator random(testSeed());
+    const QString file = newFile();
+    RandomRecorder(file, random).recordBusily(6, hasIrregularities);
+    QVERIFY(harmFile(file, Harm(harm), random));
+    Result<Recording> recording = Recording::open(file);
+    VERIFY_RESULT(recording);
+
+    for (const HistoryQuery& query : randomQueries(random)) {
+        const LockHistory whole = historyOf(*recording, query, oneThread);
+        QCOMPARE(coverageLines(outlineOf(*recording, query), query), coverageLines(whole, query));
+    }
+
+    for (quint32 slot = 0; slot < 8; ++slot) {
+        HistoryQuery byPattern; // uses no digest
+        byPattern.matches = { keyInSlot(slot) };
+        HistoryQuery byKey;
+        byKey.key = keyInSlot(slot);
+        const LockHistory whole = historyOf(*recording, byPattern, oneThread);
+        const LockHistory skipped = historyOf(*recording, byKey, oneThread);
+        QVERIFY(std::ranges::equal(skipped.intervals, whole.intervals));
+        QVERIFY(skipped.waits == whole.waits && skipped.overlaps == whole.overlaps);
+        QCOMPARE(coverageLines(skipped, byKey), coverageLines(whole, byKey));
+        QCOMPARE(lastHoldLines(lastRecordedHoldsOf(file, { 0, *byKey.key }, 0, {})), lastHoldLines(whole));
+    }
+}
+
+void QuickReadsTest::aDamagedSegmentIsOneGap()
+{
+    QRandomGenerator random(testSeed());
+    const QString file = newFile();
+    RandomRecorder(file, random).record(600, false);
+    const Segment second = (*SegmentReader::open(file))->segments().at(1);
+    QFile damaged(file);
+    QVERIFY(damaged.open(QIODevice::ReadWrite) && damaged.seek(second.offset + second.length - 10));
+    QVERIFY(damaged.write("damage") > 0 && damaged.flush());
+    Result<Recording> recording = Recording::open(file);
+    VERIFY_RESULT(recording);
+
+    const LockHistory history = historyOf(*recording, {}, oneThread);
+    QCOMPARE(history.gaps.size(), size_t(1));
+    QCOMPARE(history.gaps.front().reason, GapReason::Damaged);
+    const auto isLaterAndUncertain = [gap = history.gaps.front()](const HeldInterval& held) {
+        return held.fromMs > gap.untilMs && held.isUncertain && !held.isUnread;
+    };
+    QVERIFY(std::ranges::none_of(history.intervals, isLaterAndUncertain));
+}
+
+void QuickReadsTest::smallQuestionsSkipSegments()
+{
+    QRandomGenerator random(testSeed());
+    const QString file = newFile();
+    RandomRecorder(file, random).recordBesideRenewedLock(15'000);
+    Result<Recording> recording = Recording::open(file);
+    VERIFY_RESULT(recording);
+    const auto chunksOf = [&](const std::optional<QByteArray>& key, HistoryDetail detail, qint64 sinceMs = 0) {
+        HistoryQuery query;
+        query.key = key;
+        query.detail = detail;
+        query.sinceMs = sinceMs;
+        return chunksReadBy(*recording, [&] { std::ignore = historyOf(*recording, query, oneThread); });
+    };
+
+    const int all = chunksOf({}, HistoryDetail::Everything);
+    QCOMPARE_LT(chunksOf({}, HistoryDetail::Outline), all / 10);
+    QCOMPARE_LT(chunksOf("lock:never", HistoryDetail::Everything), all / 10);
+    QCOMPARE(chunksOf(keyInSlot(1), HistoryDetail::Holders), all);
+
+    // The first segment has the acquisition, and the second one only renewals.
+    const qint64 laterMs = recordedFromMs + 12'000;
+    const int later = chunksOf({}, HistoryDetail::Everything, laterMs);
+    QCOMPARE_LT(chunksOf(keyInSlot(0), HistoryDetail::Holders, laterMs), later / 10);
+    QCOMPARE(chunksOf(keyInSlot(0), HistoryDetail::Everything, laterMs), later);
+}
+
+void QuickReadsTest::theLastHoldsOfABusyKeyAreInTheLastSegments()
+{
+    QRandomGenerator random(testSeed());
+    const QString file = newFile();
+    RandomRecorder(file, random).recordBusily(6, false);
+
+    const LockPlace place(0, keyInSlot(7));
+    const LockHistory whole = recordedHistoryOf(file, place, 0, {});
+    const LockHistory last = lastRecordedHoldsOf(file, place, 0, {});
+    QCOMPARE(rememberedFactsOf({}, last, {}).lastHolds.size(), mostEndedHolds);
+    QCOMPARE(lastHoldLines(last), lastHoldLines(whole));
+    QCOMPARE_LT(last.intervals.size(), whole.intervals.size() / 2);
+}
+
+void QuickReadsTest::aDigestFindsEveryChangedKey()
+{
+    constexpr quint32 keys = 20'000;
+    DigestMaker maker;
+    QVERIFY(maker.encode(0).isEmpty());
+    maker.endState();
+    for (quint32 slot = 0; slot < keys; ++slot)
+        maker.noteName(slot % 100, keyInSlot(slot));
+    const QByteArray bytes = maker.encode(recordedFromMs);
+    const std::optional<SegmentDigest> digest = SegmentDigest::decode(bytes);
+    QVERIFY(digest);
+
+    quint32 mistaken = 0;
+    for (quint32 slot = 0; slot < keys; ++slot) {
+        QVERIFY(digest->mayHaveChanged(keyInSlot(slot), LockChange::Holders));
+        mistaken += digest->mayHaveChanged(keyInSlot(keys + slot), LockChange::Details) ? 1 : 0;
+    }
+    QCOMPARE_LT(mistaken, keys / 50);
+    QVERIFY(!SegmentDigest::decode(bytes.chopped(1)));
+    QVERIFY(!SegmentDigest::decode(QByteArray(bytes).replace(0, 1, "\2")));
 }
 
 void QuickReadsTest::anOutlineReadsOnceAndKeepsNoHold()
