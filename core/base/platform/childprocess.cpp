@@ -6,6 +6,8 @@
 
 #include <QSignalBlocker>
 
+#include <cerrno>
+
 #include <unistd.h>
 
 // A child runs in its own process group, is terminated when Lockscope exits, and is killed and reaped when the object
@@ -134,7 +136,10 @@ void ChildProcess::findDescendants()
         roots.append(m_id);
     for (const ProcessId& process : std::as_const(m_descendants))
         roots.append(process.number);
-    m_descendants += descendantsOf(roots, sharesTerminal() ? 0 : m_id);
+    // The search reads every process of the machine.
+    const bool hasGroup = !sharesTerminal() && (::kill(pid_t(-m_id), 0) == 0 || errno != ESRCH);
+    if (hasGroup || !roots.isEmpty())
+        m_descendants += descendantsOf(roots, sharesTerminal() ? 0 : m_id);
     m_descendants.removeIf([](const ProcessId& process) { return !process.isRunning(); });
     // If ps failed, only the group tells whether descendants are left. This test also counts zombies.
     const bool groupExists = !LOCKSCOPE_LINUX_CALLS && !sharesTerminal() && ::kill(pid_t(-m_id), 0) == 0;

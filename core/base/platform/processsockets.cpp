@@ -5,6 +5,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QtEndian>
 
 #include <algorithm>
 #include <array>
@@ -12,6 +13,7 @@
 
 #if LOCKSCOPE_LINUX_CALLS
 #include <arpa/inet.h>
+#include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
 #include <linux/unix_diag.h>
@@ -32,44 +34,6 @@ QByteArray kernelFileText(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
-/// The kernel prints an address as 32-bit words in the machine's byte order.
-QString socketTableAddress(const QByteArray& hex)
-{
-    constexpr qsizetype wordDigits = 8;
-    std::array<quint32, 4> words {};
-    for (size_t i = 0; i < words.size(); ++i)
-        words.at(i) = hex.mid(qsizetype(i) * wordDigits, wordDigits).toUInt(nullptr, 16);
-
-    std::array<char, INET6_ADDRSTRLEN> text {};
-    ::inet_ntop(hex.size() == wordDigits ? AF_INET : AF_INET6, words.data(), text.data(), text.size());
-    const QString address = QString::fromLatin1(text.data());
-    return address.contains(u'.') ? address.section(u':', -1) : address;
-}
-
-QList<OpenSocket> tcpSocketsIn(const QString& table)
-{
-    constexpr qsizetype inodeColumn = 9;
-    QList<OpenSocket> sockets;
-    const QList<QByteArray> rows = kernelFileText(table).split('\n');
-    for (const QByteArray& row : rows) {
-        const QList<QByteArray> columns = row.simplified().split(' ');
-        const int state = columns.value(3).toInt(nullptr, 16);
-        if (state != establishedSocketState && state != listeningSocketState)
-            continue;
-
-        const QList<QByteArray> own = columns[1].split(':');
-        const QList<QByteArray> peer = columns[2].split(':');
-        const QString address = socketTableAddress(peer.first());
-        sockets.append({ .id = columns.value(inodeColumn).toULongLong(),
-            .isListening = state == listeningSocketState,
-            .port = own.last().toUShort(nullptr, 16),
-            .peerAddress = address,
-            .peerPort = peer.last().toUShort(nullptr, 16),
-            .isPeerLocal = own.first() == peer.first() || address.startsWith(u"127.") });
-    }
-    return sockets;
 }
 
 /// Zero if `bytes` is too short.
@@ -101,8 +65,26 @@ OpenSocket unixSocketFrom(const QByteArray& message)
     }
 }
 
+OpenSocket tcpSocketFrom(const QByteArray& message)
+{
+    const auto socket = netlinkStructAt<inet_diag_msg>(message, 0);
+    std::array<char, INET6_ADDRSTRLEN> text {};
+    ::inet_ntop(socket.idiag_family, socket.id.idiag_dst, text.data(), text.size());
+    const QString written = QString::fromLatin1(text.data());
+    const QString address = written.contains(u'.') ? written.section(u':', -1) : written; // may be mapped to IPv6
+
+    return { .id = socket.idiag_inode,
+        .isListening = socket.idiag_state == listeningSocketState,
+        .port = qFromBigEndian(socket.id.idiag_sport),
+        .peerAddress = address,
+        .peerPort = qFromBigEndian(socket.id.idiag_dport),
+        .isPeerLocal = std::ranges::equal(socket.id.idiag_src, socket.id.idiag_dst) || address.startsWith(u"127.") };
+}
+
+using SocketParser = OpenSocket (*)(const QByteArray& message);
+
 /// Returns whether further replies follow.
-bool readUnixSockets(int kernel, QList<OpenSocket>& sockets)
+bool readSockets(int kernel, SocketParser parse, QList<OpenSocket>& sockets)
 {
     constexpr qsizetype headerSize = sizeof(nlmsghdr);
     QByteArray reply(qsizetype(32) * 1024, '\0');
@@ -112,14 +94,14 @@ bool readUnixSockets(int kernel, QList<OpenSocket>& sockets)
         const auto header = netlinkStructAt<nlmsghdr>(reply, offset);
         if (header.nlmsg_type != SOCK_DIAG_BY_FAMILY || header.nlmsg_len < headerSize)
             return false;
-        sockets.append(unixSocketFrom(reply.mid(offset + headerSize, header.nlmsg_len - headerSize)));
+        sockets.append(parse(reply.mid(offset + headerSize, header.nlmsg_len - headerSize)));
         offset += netlinkAligned(header.nlmsg_len);
     }
     return !reply.isEmpty();
 }
 
-// /proc does not list the peer of a Unix socket. See sock_diag(7).
-QList<OpenSocket> connectedUnixSockets()
+// See sock_diag(7). /proc/net takes ten times as long, and does not list the peer of a Unix socket.
+template <typename Query> QList<OpenSocket> socketsMatching(const Query& query, SocketParser parse)
 {
     const int kernel = ::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (kernel < 0)
@@ -127,30 +109,41 @@ QList<OpenSocket> connectedUnixSockets()
 
     struct {
         nlmsghdr header;
-        unix_diag_req body;
-    } request {};
+        Query body;
+    } request { {}, query };
     request.header.nlmsg_len = sizeof request;
     request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
     request.header.nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP;
-    request.body.sdiag_family = AF_UNIX;
-    request.body.udiag_states = 1U << establishedSocketState;
-    request.body.udiag_show = UDIAG_SHOW_PEER | UDIAG_SHOW_NAME;
 
     QList<OpenSocket> sockets;
     bool hasMore = ::send(kernel, &request, sizeof request, 0) > 0;
     while (hasMore)
-        hasMore = readUnixSockets(kernel, sockets);
+        hasMore = readSockets(kernel, parse, sockets);
     ::close(kernel);
     return sockets;
 }
 
+QList<OpenSocket> tcpSockets(quint8 family)
+{
+    inet_diag_req_v2 query {};
+    query.sdiag_family = family;
+    query.sdiag_protocol = IPPROTO_TCP;
+    query.idiag_states = 1U << establishedSocketState | 1U << listeningSocketState;
+    return socketsMatching(query, tcpSocketFrom);
+}
+
+QList<OpenSocket> connectedUnixSockets()
+{
+    unix_diag_req query {};
+    query.sdiag_family = AF_UNIX;
+    query.udiag_states = 1U << establishedSocketState;
+    query.udiag_show = UDIAG_SHOW_PEER | UDIAG_SHOW_NAME;
+    return socketsMatching(query, unixSocketFrom);
+}
+
 } // namespace
 
-QList<OpenSocket> openSockets()
-{
-    return tcpSocketsIn(QStringLiteral("/proc/net/tcp")) + tcpSocketsIn(QStringLiteral("/proc/net/tcp6"))
-        + connectedUnixSockets();
-}
+QList<OpenSocket> openSockets() { return tcpSockets(AF_INET) + tcpSockets(AF_INET6) + connectedUnixSockets(); }
 
 QSet<quint64> socketsOfProcess(qint64 process)
 {
