@@ -300,11 +300,12 @@ QByteArray FamilySection::proseOf(QByteArrayView value)
 std::shared_ptr<const QRegularExpression> FamilySection::expressionOf(QByteArrayView value, bool wholeToken)
 {
     const QString pattern = QString::fromUtf8(value);
-    QRegularExpression plain(pattern);
+    const QString onlyChecked = QStringLiteral("(*NO_JIT)");
+    const QRegularExpression plain(onlyChecked + pattern);
     if (!plain.isValid()) {
         addFault(FamilyFileText::tr("invalid regular expression: %1, at character %2")
                      .arg(plain.errorString())
-                     .arg(plain.patternErrorOffset() + 1));
+                     .arg(plain.patternErrorOffset() - onlyChecked.size() + 1));
         return {};
     }
     const QString body = wholeToken ? QStringLiteral("\\A(?:") + pattern + QStringLiteral(")\\z") : pattern;
