@@ -23,8 +23,17 @@ set(build_paths LOCKSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" LOCKSCOPE_BINARY_DI
 set_source_files_properties(support/buildpaths.cpp PROPERTIES
     COMPILE_DEFINITIONS "${build_paths}" SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
+# The model server replays millions of commands, so it is optimized.
+file(GLOB replay_sources CONFIGURE_DEPENDS "support/replay/*.cpp")
+add_library(lockscope_replay OBJECT ${replay_sources})
+target_include_directories(lockscope_replay PRIVATE "${PROJECT_SOURCE_DIR}/tests")
+target_link_libraries(lockscope_replay PRIVATE lockscope_lab Qt6::Test)
+target_compile_options(lockscope_replay PRIVATE $<$<CONFIG:Release>:-O2>)
+lockscope_compile_in_batches(lockscope_replay)
+
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS "support/*.h" "support/*.cpp")
-lockscope_add_library(lockscope_testsupport ${support_sources})
+list(REMOVE_ITEM support_sources ${replay_sources})
+lockscope_add_library(lockscope_testsupport ${support_sources} $<TARGET_OBJECTS:lockscope_replay>)
 target_include_directories(lockscope_testsupport PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(lockscope_testsupport PUBLIC lockscope_lab Qt6::Test PRIVATE ZLIB::ZLIB)
 lockscope_run_moc(lockscope_testsupport)

@@ -122,7 +122,9 @@ bool beginFailover(SentinelFixture& sentinels, bool cutsReplication = true)
         return false;
 
     if (cutsReplication) {
-        servers.run(0, { "ACL", "SETUSER", "default", "-psync", "-sync" });
+        // A replica repeats a failed login once a second, but a refused PSYNC without any pause.
+        servers.run(1, { "CONFIG", "SET", "masteruser", "nobody" });
+        servers.run(1, { "CONFIG", "SET", "masterauth", "wrong" });
         servers.run(0, { "CLIENT", "KILL", "TYPE", "replica" });
     }
     return true;
