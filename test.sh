@@ -45,7 +45,7 @@ if [[ $libraries == yes ]]; then
 fi
 
 # An option -j given to test.sh comes later and wins.
-tests=(ctest --preset "$preset" --parallel 8)
+tests=(ctest --preset "$preset" --parallel 16)
 
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.

@@ -91,7 +91,8 @@ endif()
 
 # The name, the number of parts, what is distributed among them, and the cost of a part: roughly its seconds on a busy machine.
 include("${PROJECT_SOURCE_DIR}/cmake/LockscopeLongTests.cmake")
-lockscope_long_test(tst_clistressverdicts 12 rows 65)
+lockscope_long_test(tst_clistressverdicts 12 rows 150)
+lockscope_long_test(tst_writefaults 3 functions 80)
 lockscope_long_test(tst_clistressprogram 4 rows 60)
 lockscope_long_test(tst_programlimits 3 functions 60)
 lockscope_long_test(tst_soundlocks 3 functions 90)
@@ -283,11 +284,12 @@ set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst
     tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks
     APPEND PROPERTY LABELS versioned)
 # The longest first, also where ctest has not yet seen how long they take.
-set_tests_properties(tst_stresstopologies tst_overload tst_problemalerts tst_verdictinvariants tst_writefaults tst_causes
-    PROPERTIES COST 90)
+set_tests_properties(tst_stresstopologies tst_overload tst_problemalerts tst_verdictinvariants tst_causes
+    tst_cliservermemory tst_climemory tst_sharing tst_clianswers tst_cliservercopies tst_clisidekeys PROPERTIES COST 90)
 set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_stressrun tst_outages tst_cliillserver
-    tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_sharing tst_pollwatch tst_sharedserver
-    tst_announcements PROPERTIES COST 30)
+    tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_pollwatch tst_sharedserver
+    tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_historytruth tst_install tst_writtenholds
+    tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts

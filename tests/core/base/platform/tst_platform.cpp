@@ -6,6 +6,7 @@
 #include "base/platform/filesystem.h"
 #include "base/platform/hostsystem.h"
 #include "base/platform/precisetimer.h"
+#include "base/platform/processsockets.h"
 #include "base/platform/serverprocess.h"
 
 #include <QCoreApplication>
@@ -15,9 +16,11 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <climits>
 #include <cstdio>
 
+#include <arpa/inet.h>
 #include <fcntl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -93,6 +96,7 @@ private Q_SLOTS:
     void aServerIsPausedAndKilled();
     void theTimerKeepsOnlyItsLastDeadline();
     void descriptorsAreNotInherited();
+    void theKernelListsBothEndsOfAConnection();
     void theStampChangesWithTheFile();
     void aWriteLargerThanThePipeDoesNotBlock();
     void userFoldersFollowTheSystem();
@@ -307,6 +311,34 @@ void PlatformTest::descriptorsAreNotInherited()
         QCOMPARE(::fcntl(descriptor, F_GETFD), FD_CLOEXEC);
         ::close(descriptor);
     }
+}
+
+void PlatformTest::theKernelListsBothEndsOfAConnection()
+{
+    sockaddr_in address {};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    auto* generic = reinterpret_cast<sockaddr*>(&address);
+    socklen_t length = sizeof address;
+    const int server = openStreamSocket(AF_INET);
+    const int client = ::socket(AF_INET, SOCK_STREAM, 0);
+    QVERIFY(::bind(server, generic, length) == 0 && ::listen(server, 1) == 0);
+    QVERIFY(::getsockname(server, generic, &length) == 0 && ::connect(client, generic, length) == 0);
+
+    const QList<OpenSocket> sockets = openSockets();
+    const QSet<quint64> ours = socketsOfProcess(::getpid());
+    ::close(client);
+    ::close(server);
+
+    const quint16 port = ntohs(address.sin_port);
+    const auto isServer
+        = [&](const OpenSocket& one) { return ours.contains(one.id) && one.isListening && one.port == port; };
+    const auto isClient = [&](const OpenSocket& one) {
+        return ours.contains(one.id) && one.peerPort == port && one.peerAddress == u"127.0.0.1" && one.isPeerLocal;
+    };
+    const qsizetype expected = LOCKSCOPE_LINUX_CALLS ? 1 : 0;
+    QCOMPARE(std::ranges::count_if(sockets, isServer), expected);
+    QCOMPARE(std::ranges::count_if(sockets, isClient), expected);
 }
 
 void PlatformTest::theStampChangesWithTheFile()
