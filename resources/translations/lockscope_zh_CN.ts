@@ -1735,8 +1735,8 @@
         <translation>持有者继续使用该文件。之后解锁文件时，可能移除其他持有者的锁</translation>
     </message>
     <message>
-        <source>the holder keeps running and does not detect the release</source>
-        <translation>持有者继续运行，不会发现锁已被释放</translation>
+        <source>the holder keeps running and is not told of the release</source>
+        <translation>持有者继续运行，不会收到锁已被释放的通知</translation>
     </message>
     <message>
         <source>the holder does not detect the release; waiters rejoin the queue automatically</source>

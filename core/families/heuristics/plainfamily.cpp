@@ -163,7 +163,7 @@ FamilyFacts PlainFamily::facts() const
 {
     return { "SET NX PX as documented, and any other lock that stores a token in a string", "`NAME`: string",
         "any; it may contain a host, process or time", "set by the application",
-        QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running and does not detect the release") };
+        QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running and is not told of the release") };
 }
 
 bool PlainFamily::isAuxiliary(QByteArrayView key, KeyType type) const
