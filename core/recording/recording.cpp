@@ -65,6 +65,15 @@ PastLocks locksOf(EntryReader& reader, const WatchStatus& status, qint64 atMs)
     return past;
 }
 
+/// Whether nothing was missed between the segment and the one with `sequence`, which ended at `endMs`.
+bool continuesSegment(const Segment& segment, quint64 sequence, qint64 endMs)
+{
+    // The writer drops a segment that does not fit at the end of the file, and its sequence stays unused.
+    const bool replacesDropped = segment.sequence == sequence + 2 && segment.offset == segmentfile::dataStart
+        && segment.startMs - endMs < liveToleranceMs;
+    return !segment.beginsRecording && (segment.sequence == sequence + 1 || replacesDropped);
+}
+
 /// If the clock was set back, two segments may cover the time. The later one counts.
 std::vector<Segment>::const_reverse_iterator segmentAt(const std::vector<Segment>& segments, qint64 atMs)
 {
@@ -119,7 +128,7 @@ qint64 Recording::coveredUntil(const Segment& segment, const std::vector<Segment
 {
     const auto next = std::find_if(
         all.begin(), all.end(), [&segment](const Segment& other) { return other.sequence > segment.sequence; });
-    const bool goesOn = next != all.end() && !next->beginsRecording && next->sequence == segment.sequence + 1;
+    const bool goesOn = next != all.end() && continuesSegment(*next, segment.sequence, segment.endMs);
     return std::max(endOf(segment, next == all.end()), goesOn ? next->startMs : 0);
 }
 
@@ -298,7 +307,7 @@ void Recording::visitSegment(const Segment& segment, qint64 endMs, qint64 untilM
     if (segment.sequence != place.lastSegment) {
         place.reader = std::make_shared<EntryReader>(visitor);
         place.open.emplace(segment);
-        const bool goesOn = place.wasGood && !segment.beginsRecording && place.lastSegment + 1 == segment.sequence;
+        const bool goesOn = place.wasGood && continuesSegment(segment, place.lastSegment, place.knownUntilMs);
         visitor.onSegment(place.reader, goesOn, place.knownUntilMs);
         digest = digestTakenBy(visitor, segment, untilMs);
     }

@@ -368,6 +368,7 @@ void EntryWriter::flush()
 
 void EntryWriter::restart(qint64 nowMs)
 {
+    m_out.clear(); // the rest of a segment that was dropped
     m_texts.clear();
     m_told.clear();
     m_tracedClients.clear();
@@ -736,6 +737,9 @@ bool EntryReader::readEntry(ByteUnpacker& in, qint64 untilMs)
     switch (tag) {
     case TimeTag: {
         const quint64 passed = in.number();
+        // Until 2.0.0, a segment at the start of a full file could state its start time twice.
+        if (!m_hasState && m_nowMs > 0 && passed == quint64(m_nowMs))
+            return true;
         constexpr qint64 farFuture = 1LL << 52; // of no clock
         if (passed > quint64(farFuture - m_nowMs))
             return false;

@@ -75,6 +75,7 @@ constexpr int segmentsAtLeast = 24; // so that what goes at a time is less than 
 constexpr int segmentsAtMost = 100; // of full ones, so that the table has room for those that time ended
 constexpr quint32 beginsRecordingFlag = 1;
 constexpr qint64 mostPackedBytes = ZSTD_COMPRESSBOUND(mostChunkBytes) + 64; // of a chunk
+constexpr qint64 reservedBytes = 4 * (chunkHeaderBytes + mostPackedBytes); // see SegmentWriter::hasRoom()
 constexpr qsizetype skippableHeaderBytes = 8; // zstd's magic number and the length
 constexpr qsizetype bufferBytes = 256 * 1024; // read at a time
 constexpr qsizetype piecesBytes = 256 * 1024; // unpacked at a time
@@ -586,7 +587,7 @@ bool SegmentWriter::isSegmentFull(qint64 nowMs, qint64 stateBytes) const
     return isOld || segmentBytes() >= std::max(targetBytes(), 4 * stateBytes);
 }
 
-bool SegmentWriter::hasRoom() const { return m_end + 4 * (chunkHeaderBytes + m_compressor->out.size()) <= fileLimit(); }
+bool SegmentWriter::hasRoom() const { return m_end + reservedBytes <= fileLimit(); }
 
 Result<size_t> SegmentWriter::findPlace()
 {
@@ -606,7 +607,7 @@ Status SegmentWriter::beginSegment(qint64 nowMs, bool beginsRecording, qint64 wa
 {
     if (const Status closed = closeSegment(); !closed)
         return closed;
-    if (fileLimit() - m_end < std::max(wantedBytes, leastSegmentBytes))
+    if (fileLimit() - m_end - reservedBytes < std::max<qint64>(wantedBytes, mostChunkBytes))
         m_end = dataStart;
     const Result<size_t> place = findPlace();
     if (!place)

@@ -36,8 +36,9 @@ QByteArray keyInSlot(quint32 slot)
 /// Writes random changes of a few locks, in segments of about 10 seconds. The file is complete after destruction.
 class RandomRecorder {
 public:
-    RandomRecorder(QString file, QRandomGenerator& random, qint64 startMs = recordedFromMs)
+    RandomRecorder(QString file, QRandomGenerator& random, qint64 startMs = recordedFromMs, qint64 mostBytes = 0)
         : m_file(std::move(file))
+        , m_mostBytes(mostBytes)
         , m_random(random)
         , m_nowMs(startMs)
     {
@@ -89,7 +90,7 @@ private:
     void begin()
     {
         m_writer = std::make_unique<DeltaWriter>(m_tokens);
-        m_writer->writeTo(std::move(*SegmentWriter::open(m_file, { 0, Milliseconds(240'000) }, m_nowMs)));
+        m_writer->writeTo(std::move(*SegmentWriter::open(m_file, { m_mostBytes, Milliseconds(240'000) }, m_nowMs)));
     }
     void end()
     {
@@ -237,6 +238,7 @@ private:
     }
 
     const QString m_file;
+    const qint64 m_mostBytes;
     QRandomGenerator& m_random;
     qint64 m_nowMs;
     qint64 m_clockSetMs = 0;
@@ -375,6 +377,8 @@ private Q_SLOTS:
     void digestsChangeNoAnswer_data() { answersAreThoseOfAWholeRead_data(); }
     void digestsChangeNoAnswer();
     void aDamagedSegmentIsOneGap();
+    void aFullFileWrapsWithoutAGap();
+    void aStartTimeThatIsStatedTwiceCountsOnce();
     void smallQuestionsSkipSegments();
     void theLastHoldsOfABusyKeyAreInTheLastSegments();
     void aDigestFindsEveryChangedKey();
@@ -476,6 +480,61 @@ void QuickReadsTest::aDamagedSegmentIsOneGap()
         return held.fromMs > gap.untilMs && held.isUncertain && !held.isUnread;
     };
     QVERIFY(std::ranges::none_of(history.intervals, isLaterAndUncertain));
+}
+
+void QuickReadsTest::aFullFileWrapsWithoutAGap()
+{
+    constexpr int steps = 100'000;
+    QRandomGenerator random(testSeed());
+    const QString file = newFile();
+    RandomRecorder(file, random, recordedFromMs, leastRecordingBytes).recordBesideRenewedLock(steps);
+    const std::vector<Segment> segments = (*SegmentReader::open(file))->segments();
+    QCOMPARE_GT(segments.front().sequence, quint64(1));
+    QCOMPARE(segments.back().sequence - segments.front().sequence + 1, quint64(segments.size()));
+    Result<Recording> recording = Recording::open(file);
+    VERIFY_RESULT(recording);
+
+    const LockHistory history = historyOf(*recording, {}, oneThread);
+    QVERIFY(history.gaps.empty());
+    QCOMPARE(std::ranges::max(history.intervals, {}, &HeldInterval::untilMs).untilMs, recordedFromMs + steps);
+    for (const Segment& segment : segments)
+        QVERIFY(!recording->at(segment.startMs).snapshot.locks.empty());
+}
+
+/// Releases before 2.0.0 wrote such a segment, and skipped a sequence, when the file had reached its limit.
+void QuickReadsTest::aStartTimeThatIsStatedTwiceCountsOnce()
+{
+    const QString file = newFile();
+    {
+        const std::unique_ptr<SegmentWriter> segments = std::move(*SegmentWriter::open(file, {}, recordedFromMs));
+        TokenSource tokens;
+        EntryWriter entries(tokens, [&segments](QByteArrayView bytes) { QVERIFY(segments->append(bytes)); });
+        const auto start = [&entries](qint64 atMs) {
+            entries.restart(atMs);
+            entries.flush();
+        };
+        for (const qint64 atMs : { recordedFromMs, recordedFromMs + 1000, recordedFromMs + 2000 }) {
+            QVERIFY(segments->beginSegment(atMs, atMs == recordedFromMs, 0));
+            if (atMs == recordedFromMs + 2000) {
+                QVERIFY(segments->dropSegment());
+                QVERIFY(segments->beginSegment(atMs, false, std::numeric_limits<qint64>::max()));
+                start(atMs);
+            }
+            start(atMs);
+            entries.stateEnds();
+            if (atMs == recordedFromMs) // makes it so long that the last segment overwrites only this one
+                entries.status({});
+            entries.flush();
+            QVERIFY(segments->tick(atMs + 900));
+        }
+    }
+    Result<Recording> recording = Recording::open(file);
+    VERIFY_RESULT(recording);
+
+    const LockHistory history = historyOf(*recording, {}, oneThread);
+    QCOMPARE(history.firstMs, recordedFromMs + 1000);
+    QCOMPARE(history.lastMs, recordedFromMs + 2900);
+    QVERIFY(history.gaps.empty());
 }
 
 void QuickReadsTest::smallQuestionsSkipSegments()
