@@ -135,6 +135,19 @@ bool isTimeGroup(const QString& group)
         || group == QLatin1StringView("time_ms");
 }
 
+/// PCRE tells itself how a match can begin: a token that begins otherwise needs no matching, which costs as much as all
+/// other families together.
+std::bitset<256> firstBytesOf(const QRegularExpression& expression)
+{
+    std::bitset<256> bytes;
+    for (size_t byte = 0; byte < bytes.size(); ++byte) {
+        const auto match
+            = expression.match(QString(QChar(ushort(byte))), 0, QRegularExpression::PartialPreferFirstMatch);
+        bytes.set(byte, !match.isValid() || match.hasMatch() || match.hasPartialMatch());
+    }
+    return bytes;
+}
+
 } // namespace
 
 QList<OwnerHint> hintsOf(const OwnerPattern& pattern, const QByteArray& token)
@@ -206,7 +219,8 @@ bool DeclaredFamily::isToken(const QByteArray& token) const
         return std::any_of(tests.begin(), tests.end(), [&token](const auto& test) { return test(token); });
     if (!m_declared.token.expression)
         return true;
-    const bool mayMatch = token.isEmpty() || m_declared.token.firstBytes.test(quint8(token.front()));
+    std::call_once(m_findsFirstBytes, [this] { m_firstBytes = firstBytesOf(*m_declared.token.expression); });
+    const bool mayMatch = token.isEmpty() || m_firstBytes.test(quint8(token.front()));
     return mayMatch && m_declared.token.expression->match(QString::fromLatin1(token)).hasMatch();
 }
 

@@ -3,6 +3,9 @@
 
 #include "families/declared/familydeclaration.h"
 
+#include <bitset>
+#include <mutex>
+
 namespace lockscope {
 
 /// A lock family that a families file declares.
@@ -55,6 +58,8 @@ private:
     [[nodiscard]] QByteArray nameOf(const NameTemplate& what, const QByteArray& key) const;
 
     const FamilyDeclaration m_declared;
+    mutable std::once_flag m_findsFirstBytes;
+    mutable std::bitset<256> m_firstBytes; // with which a match of the token's expression can begin
     QByteArray m_keysFact;
     QByteArray m_tokenFact;
     std::vector<NamePattern> m_auxiliaryNames;

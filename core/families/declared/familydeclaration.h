@@ -7,7 +7,6 @@
 
 #include <QRegularExpression>
 
-#include <bitset>
 #include <memory>
 
 namespace lockscope {
@@ -28,7 +27,6 @@ struct TokenTest {
     QByteArray name = "any"; ///< as the file has it
     QList<bool (*)(QByteArrayView token)> tests {}; ///< one of them is enough; none: `expression`, or anything
     std::shared_ptr<const QRegularExpression> expression; ///< over the token's bytes as Latin-1; matches all of it
-    std::bitset<256> firstBytes = std::bitset<256>().set(); ///< with one of them everything begins that it matches
 };
 
 /// A regular expression over a token whose named groups tell something of its holder.

@@ -27,9 +27,10 @@ bool isSectionName(QByteArrayView name)
 
 class Parser {
 public:
-    explicit Parser(QString fileName, bool isShipped = false)
+    explicit Parser(QString fileName, bool isShipped = false, bool isChecked = true)
         : m_fileName(std::move(fileName))
         , m_isShipped(isShipped)
+        , m_isChecked(isChecked)
     {
     }
     [[nodiscard]] FamilyFileContents parse(const QByteArray& text);
@@ -44,6 +45,7 @@ private:
 
     const QString m_fileName;
     const bool m_isShipped; // no other families are known yet
+    const bool m_isChecked;
     FamilyFileContents m_contents;
     std::unique_ptr<FamilySection> m_section;
     bool m_skipping = false; // the entries of a section that cannot be read
@@ -134,6 +136,8 @@ void Parser::beginSection(QByteArrayView line)
     m_skipping = false;
     m_section = std::make_unique<FamilySection>(
         isFamily ? FamilySection::Kind::Family : FamilySection::Kind::Owner, name, m_line, m_fileName);
+    if (!m_isChecked)
+        m_section->skipChecks();
 }
 
 void Parser::beginGroup(const QByteArray& name)
@@ -188,9 +192,9 @@ FamilyFileContents parseFamilyFile(const QByteArray& text, const QString& fileNa
     return Parser(fileName).parse(plainText(text));
 }
 
-FamilyFileContents parseShippedFamilies(const QByteArray& text)
+FamilyFileContents parseShippedFamilies(const QByteArray& text, bool isChecked)
 {
-    return Parser(QStringLiteral("shipped.conf"), true).parse(text);
+    return Parser(QStringLiteral("shipped.conf"), true, isChecked).parse(text);
 }
 
 } // namespace lockscope

@@ -31,7 +31,8 @@ inline constexpr int maximumGroupPatterns = 2500;
 
 /// Reads the families that come with the program (resources/families/shipped.conf), which are written as the operator's
 /// are. A family of the operator's may have the name of one of them, and takes its place.
-[[nodiscard]] FamilyFileContents parseShippedFamilies(const QByteArray& text);
+/// The checks would take a fifth of a short command, so only the tests set `isChecked`.
+[[nodiscard]] FamilyFileContents parseShippedFamilies(const QByteArray& text, bool isChecked = false);
 
 /// What a new file begins with: everything explained, all of it commented out.
 [[nodiscard]] QByteArray familyFileTemplate();

@@ -78,19 +78,6 @@ QByteArrayView withoutAnyQuotes(QByteArrayView value)
     return withoutQuotes(value);
 }
 
-/// PCRE tells itself how a match can begin: a token that begins otherwise needs no matching, which costs as much as all
-/// other families together.
-std::bitset<256> firstBytesOf(const QRegularExpression& expression)
-{
-    std::bitset<256> bytes;
-    for (size_t byte = 0; byte < bytes.size(); ++byte) {
-        const auto match
-            = expression.match(QString(QChar(ushort(byte))), 0, QRegularExpression::PartialPreferFirstMatch);
-        bytes.set(byte, !match.isValid() || match.hasMatch() || match.hasPartialMatch());
-    }
-    return bytes;
-}
-
 /// The duration of `beyond-10s`; -1 if the text is none.
 qint64 beyondMsOf(const QByteArray& text)
 {
@@ -254,8 +241,9 @@ void FamilySection::readEntry(int line, QByteArrayView key, QByteArrayView value
         if (!isSeen(value))
             return;
     }
-    const bool hasName = found->form == EntryFacts::Form::Name || m_entry == "holder";
-    if (const QString doubt = hasName ? doubtAboutName(m_entry, value, found->repeatable) : QString(); !doubt.isEmpty())
+    const bool checksName = m_isChecked && (found->form == EntryFacts::Form::Name || m_entry == "holder");
+    if (const QString doubt = checksName ? doubtAboutName(m_entry, value, found->repeatable) : QString();
+        !doubt.isEmpty())
         m_doubts.append({ m_line, doubt });
     if (found->form == EntryFacts::Form::Name)
         value = withoutQuotes(value);
@@ -300,25 +288,23 @@ QByteArray FamilySection::proseOf(QByteArrayView value)
 std::shared_ptr<const QRegularExpression> FamilySection::expressionOf(QByteArrayView value, bool wholeToken)
 {
     const QString pattern = QString::fromUtf8(value);
-    const QString onlyChecked = QStringLiteral("(*NO_JIT)");
-    const QRegularExpression plain(onlyChecked + pattern);
-    if (!plain.isValid()) {
+    const QRegularExpression plain(pattern);
+    if (m_isChecked && !plain.isValid()) {
         addFault(FamilyFileText::tr("invalid regular expression: %1, at character %2")
                      .arg(plain.errorString())
-                     .arg(plain.patternErrorOffset() - onlyChecked.size() + 1));
+                     .arg(plain.patternErrorOffset() + 1));
         return {};
     }
     const QString body = wholeToken ? QStringLiteral("\\A(?:") + pattern + QStringLiteral(")\\z") : pattern;
     const QString bounded = QStringLiteral("(*LIMIT_MATCH=20000)") + body;
     // Tokens are bytes: a line end is one like any other.
     auto expression = std::make_shared<QRegularExpression>(bounded, QRegularExpression::DotMatchesEverythingOption);
-    if (!expression->isValid()) {
+    if (m_isChecked && !expression->isValid()) {
         addFault(FamilyFileText::tr("invalid regular expression: %1, at character %2")
                      .arg(expression->errorString())
                      .arg(1));
         return {};
     }
-    expression->optimize();
     return expression;
 }
 
@@ -381,8 +367,6 @@ void FamilySection::readToken(QByteArrayView value)
     m_family.token.name = value.toByteArray();
     if (value.size() > 2 && value.startsWith('/') && value.endsWith('/')) {
         m_family.token.expression = expressionOf(value.sliced(1, value.size() - 2), true);
-        if (m_family.token.expression)
-            m_family.token.firstBytes = firstBytesOf(*m_family.token.expression);
         return;
     }
     ValueSizes sizes { maximumTokenBytes, 0 };
@@ -549,8 +533,7 @@ void FamilySection::readOwner(QByteArrayView value)
     const auto expression = expressionOf(value, false);
     if (!expression)
         return;
-    const QStringList groups = expression->namedCaptureGroups();
-    if (std::all_of(groups.begin(), groups.end(), [](const QString& group) { return group.isEmpty(); }))
+    if (m_isChecked && std::ranges::all_of(expression->namedCaptureGroups(), &QString::isEmpty))
         return addFault(FamilyFileText::tr(
             "the regular expression has no named group; for example: ^(?<host>[^:]+):(?<pid>\\d+)$"));
     m_owners.append({ expression, {},

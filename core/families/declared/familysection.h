@@ -14,6 +14,8 @@ public:
 
     FamilySection(Kind kind, const QByteArray& name, int line, QString fileName);
 
+    /// For text that is known to be right: no doubts are raised, and expressions are compiled only when they are used.
+    void skipChecks() { m_isChecked = false; }
     /// One `KEY = VALUE`, both trimmed.
     void readEntry(int line, QByteArrayView key, QByteArrayView value);
     /// Checks what can only be told now; call once, after the last entry.
@@ -96,6 +98,7 @@ private:
     const Kind m_kind;
     const QString m_fileName;
     const int m_sectionLine;
+    bool m_isChecked = true;
     int m_line; ///< of the present entry
     QByteArray m_entry; ///< its key
     FamilyDeclaration m_family; ///< of a group section: the settings that both kinds have

@@ -75,7 +75,7 @@ void TestFamilyFile::shippedFamiliesAreFaultless()
 {
     QFile file(QStringLiteral(":/families/shipped.conf"));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    const FamilyFileContents shipped = parseShippedFamilies(file.readAll());
+    const FamilyFileContents shipped = parseShippedFamilies(file.readAll(), true);
     for (const FamilyFileFault& fault : shipped.faults)
         QFAIL(qPrintable(faultText(fault, QStringLiteral("shipped.conf"))));
     QVERIFY(!shipped.families.empty());
