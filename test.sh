@@ -79,7 +79,7 @@ while read -r groups; do
         groups+="|$next" built=$((built + 1))
     done
     say "running the tests of $groups"
-    "${tests[@]}" --label-regex "$groups" --label-exclude alone "${options[@]}" </dev/null || status=$?
+    "${tests[@]}" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&
@@ -87,6 +87,4 @@ done < <(
         build_preset "$root" "$preset" "${quiet[@]}" >&2 && echo 'ui|architecture|docs|fuzz|integration'
 )
 ((built == 3)) || exit 1 # the compiler has said why
-say "running the tests that load the machine most"
-"${tests[@]}" --parallel 12 --label-regex alone "${options[@]}" || status=$?
 exit "$status"

@@ -274,11 +274,8 @@ add_test(NAME tst_benchscripts COMMAND "${CMAKE_COMMAND}" -E env python3 -B "${C
 set_tests_properties(tst_benchscripts PROPERTIES LABELS docs TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}")
 
-# These load the machine enough to disturb other tests. Each counts as four, and test.sh runs them only with each other.
-foreach(name tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies)
-    set_property(TEST ${name} PROPERTY PROCESSORS 4)
-    set_property(TEST ${name} APPEND PROPERTY LABELS alone)
-endforeach()
+# These keep several threads or servers busy, so each counts as four tests.
+set_tests_properties(tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies PROPERTIES PROCESSORS 4)
 # Their results depend on the server's version, so CI runs them on current servers too.
 set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst_clisidekeys tst_cliwholehold tst_hashfields
     tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks

@@ -530,12 +530,11 @@ void ScriptsTest::builtGroupsShareOneRun()
     const StubSystem system("installed-debian");
     const ScriptResult result = system.run("test.sh");
     QCOMPARE(result.status, 0);
-    QVERIFY2(
-        result.calls.contains("--label-regex app|core|ui|architecture|docs|fuzz|integration --label-exclude alone"),
+    QVERIFY2(result.calls.contains("--label-regex app|core|ui|architecture|docs|fuzz|integration --"),
         result.calls.constData());
-    QCOMPARE(result.calls.count("ctest --preset"), 2);
+    QCOMPARE(result.calls.count("ctest --preset"), 1);
 
-    system.stub("ctest", "case $* in *--label-exclude*) exit 8 ;; esac");
+    system.stub("ctest", "case $* in *--label-regex*) exit 8 ;; esac");
     QCOMPARE(system.run("test.sh").status, 8);
 
     // The groups that were built are still tested.
