@@ -244,11 +244,15 @@ LockHistory outlineOf(Recording& recording, HistoryQuery query)
 LockHistory latestHistoryOf(
     Recording& recording, const HistoryQuery& query, const std::function<bool(LockHistory&)>& suffices)
 {
-    for (size_t segments = 2;; segments *= 10) {
+    for (size_t segments = 2;;) {
         const quint64 first = recording.startOfLast(segments, { query.sinceMs, query.untilMs });
         LockHistory history = historyFrom(first, recording, query, usualBytesForTwo);
         if (suffices(history) || first == 0)
             return history;
+
+        // Segments without a change are skipped, so a long step costs little only for a lock that rarely changes.
+        const bool hasChanged = history.intervals.size() > 1;
+        segments *= hasChanged ? 2 : 10;
     }
 }
 
