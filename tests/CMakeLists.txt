@@ -285,7 +285,7 @@ set_tests_properties(tst_stresstopologies tst_overload tst_problemalerts tst_ver
     tst_cliservermemory tst_climemory tst_sharing tst_clianswers tst_cliservercopies tst_clisidekeys PROPERTIES COST 90)
 set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_stressrun tst_outages tst_cliillserver
     tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_pollwatch tst_sharedserver
-    tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_historytruth tst_install tst_writtenholds
+    tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_historytruth tst_install
     tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
@@ -306,7 +306,7 @@ endif()
 
 if(LOCKSCOPE_GUI)
     set_tests_properties(tst_program tst_auditwindow tst_windowalerts tst_livepages tst_shellwindow
-        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracedproblems tst_states tst_monitor tst_tabs
+        tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracedproblems tst_states tst_monitor tst_tabs tst_writtenholds
         PROPERTIES COST 30)
     set_property(TEST tst_labchecks PROPERTY TIMEOUT 900)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.
