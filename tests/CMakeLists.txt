@@ -291,7 +291,7 @@ set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanrep
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts
     tst_soundlocks tst_fixedttl tst_labguide tst_verdictinvariants tst_writefaults tst_clistressverdicts tst_causes
-    tst_overload tst_watchload tst_contention tst_tracecounts tst_traceanalysis)
+    tst_overload tst_watchload tst_contention tst_tracecounts tst_traceanalysis tst_quickreads)
     set_property(TEST ${name} PROPERTY TIMEOUT 900)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 endforeach()
