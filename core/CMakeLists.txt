@@ -22,7 +22,7 @@ set(fast
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
     "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|holdsums|liveholds|segmentfile)"
-    "recording/(recordedscope|segmentdigest|segmentholders|summedhistory)")
+    "recording/(entryreader|recordedscope|recordedstatus|segment(digest|holders|reader|writer)|summedhistory)")
 set(fast_sources "")
 foreach(names IN LISTS fast)
     set(found ${core_sources})
