@@ -122,7 +122,9 @@ QString utf8OrDisplayText(const QByteArray& bytes)
 
 QString redisCliQuoted(QByteArrayView bytes)
 {
-    QString text(QLatin1Char('"'));
+    QString text;
+    text.reserve(bytes.size() + 2);
+    text += QLatin1Char('"');
     for (const char c : bytes) {
         const auto byte = uchar(c);
         if (byte == '"' || byte == '\\')
@@ -132,7 +134,8 @@ QString redisCliQuoted(QByteArrayView bytes)
         else
             text += QLatin1Char(c);
     }
-    return text + QLatin1Char('"');
+    text += QLatin1Char('"');
+    return text;
 }
 
 QString tokenFingerprint(QByteArrayView token)

@@ -4,8 +4,6 @@
 #include "base/text/letters.h"
 #include "families/model/bytetests.h"
 
-#include <QTimeZone>
-
 #include <algorithm>
 #include <array>
 
@@ -146,7 +144,9 @@ std::optional<TimeUuid> decodeTimeUuid(QByteArrayView token)
     constexpr qint64 year2100 = 4102444800000;
     if (ms < year2000 || ms >= year2100)
         return {};
-    TimeUuid result { QDateTime::fromMSecsSinceEpoch(ms).toUTC(), {} };
+    // A conversion from local time would check the time zone's file for every token.
+    static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
+    TimeUuid result { epoch.addMSecs(ms), {} };
     const QByteArray node = QByteArray::fromHex(hex.mid(20));
     if (!(quint8(node[0]) & 1)) // the multicast bit marks a random node
         result.node = node.toHex(':');
