@@ -5,6 +5,7 @@
 # `unit` says what is distributed among the parts:
 #   functions  They must not depend on each other. If they do, use one part.
 #   rows       The data rows too. The _data functions must not depend on initTestCase(), which does not run for the listing.
+#              Rows with the same tag are in the same part.
 # Parts with a higher `cost` start earlier.
 macro(lockscope_long_test name parts unit cost)
     list(APPEND long_tests ${name})

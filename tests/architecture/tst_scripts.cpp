@@ -548,8 +548,8 @@ void ScriptsTest::thePartsOfATestRunEverythingOnce()
     SKIP_WITHOUT(u"python3"_s);
     const StubSystem system("conda");
     system.stub("program", R"sh(case $1 in
-        -functions) printf '%s()\n' plain rows twins ;;
-        -datatags) printf 'Test %s\n' plain 'rows a b' 'rows c:d' 'rows e' 'twins x' 'twins x' ;;
+        -functions) printf '%s()\n' plain rows twins again ;;
+        -datatags) printf 'Test %s\n' plain 'rows a b' 'rows c:d' 'rows e' 'twins x' 'twins x' 'again c:d' ;;
         *) printf '%s,' "$@"; exit 3 ;;
         esac)sh");
     const auto runPart = [&system](const QString& arguments) {
@@ -563,10 +563,10 @@ void ScriptsTest::thePartsOfATestRunEverythingOnce()
         return QByteArray(process.readAllStandardOutput() + QByteArray::number(process.exitCode()));
     };
 
-    QCOMPARE(runPart(u"rows 1 2"_s), "plain,rows:c:d,twins,3"_ba);
+    QCOMPARE(runPart(u"rows 1 2"_s), "plain,rows:c:d,twins,again:c:d,3"_ba); // equal tags stay together
     QCOMPARE(runPart(u"rows 2 2"_s), "rows:a b,rows:e,3"_ba);
-    QCOMPARE(runPart(u"functions 2 2"_s), "rows,3"_ba);
-    QCOMPARE(runPart(u"functions 4 4"_s), "1"_ba); // without arguments, the program would run everything again
+    QCOMPARE(runPart(u"functions 2 2"_s), "rows,again,3"_ba);
+    QCOMPARE(runPart(u"functions 5 5"_s), "1"_ba); // without arguments, the program would run everything again
 }
 
 void ScriptsTest::oneBuildRunsAtATime()

@@ -392,7 +392,8 @@ LockId FakeDeployment::put(const QByteArray& key, const QByteArray& token, Milli
 
 LockId FakeDeployment::putRecord(LockRecord record)
 {
-    if (!record.id.isValid())
+    const bool isNew = !record.id.isValid();
+    if (isNew)
         record.id = { m_nextSlot++, 1 };
     record.family = plainFamily;
     record.confidence = 0.9F;
@@ -401,7 +402,10 @@ LockId FakeDeployment::putRecord(LockRecord record)
     if (!m_locks.contains(record.key))
         m_keys.append(record.key);
     m_locks.insert(record.key, record);
-    markChanged(record);
+    if (isNew) // a search for each of many new locks would take quadratic time
+        m_delta.changed.push_back(record);
+    else
+        markChanged(record);
     publish();
     return record.id;
 }

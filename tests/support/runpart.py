@@ -29,10 +29,17 @@ def cases_of(functions: list[str], tag_lines: list[str]) -> list[str]:
     return cases
 
 
+def part_of(cases: list[str], part: int, parts: int) -> list[str]:
+    """Rows with the same tag stay together, so that their functions can share a result."""
+    subjects = [case.partition(":")[2] or case for case in cases]
+    chosen = set(list(dict.fromkeys(subjects))[part - 1::parts])
+    return [case for case, subject in zip(cases, subjects) if subject in chosen]
+
+
 def main(program: str, unit: str, part: str, parts: str) -> None:
     functions = [line.removesuffix("()") for line in listing(program, "-functions")]
     cases = cases_of(functions, listing(program, "-datatags") if unit == "rows" else [])
-    chosen = cases[int(part) - 1::int(parts)]
+    chosen = part_of(cases, int(part), int(parts))
     if not chosen:
         sys.exit(f"{program} has only {len(cases)} {unit}; give it fewer parts in tests/CMakeLists.txt")
 

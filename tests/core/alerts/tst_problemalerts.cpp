@@ -79,10 +79,12 @@ QMap<QByteArray, CriticalProblem> criticalProblemsOf(Stage& stage, Replay& repla
     QMap<QByteArray, CriticalProblem> found;
     const qint64 endMs = std::min(stage.nowMs() + observedTime.count(), stage.workload.endMs());
     while (true) {
-        const QByteArray metrics = replay.metrics();
+        QByteArray metrics;
         for (const Problem& problem : replay.problems().problems) {
             if (problem.severity != TraceSeverity::Critical)
                 continue;
+            if (metrics.isEmpty())
+                metrics = replay.metrics();
             CriticalProblem& known = found[nameOf(problem)];
             known.problem = problem;
             known.lasted += problem.hasEnded() ? 0s : 5s;

@@ -214,6 +214,16 @@ ProblemReport diagnosisOf(const Scenario& scenario, qint64 delayMs, bool isTrace
     return Replay(stage.workload, isTraced).diagnose(shortest);
 }
 
+/// The diagnosis at time 0, with which several tests compare theirs. A replay is deterministic, so it runs once.
+ProblemReport plainDiagnosisOf(const Scenario& scenario, bool isTraced)
+{
+    static QHash<std::pair<QByteArray, bool>, ProblemReport> diagnoses;
+    const std::pair run(scenario.name, isTraced);
+    if (!diagnoses.contains(run))
+        diagnoses.insert(run, diagnosisOf(scenario, 0, isTraced));
+    return diagnoses.value(run);
+}
+
 /// A diagnosis at time 0, after a recorder has run since the start of the capture, or else for two minutes.
 ProblemReport recordedDiagnosisOf(const Scenario& scenario, bool isTraced)
 {
@@ -358,14 +368,16 @@ private:
     static void checkThatViewsAgree(const Scenario& scenario, const Views& views);
     static void checkThatTheAccountBalances(const Views& views);
 
-    QList<Scenario> m_scenarios;
+    const QList<Scenario> m_scenarios = readScenarios(sourceDir("/tests/scenarios"));
     quint32 m_seed = 0;
 };
 
 void ScenariosTest::initTestCase()
 {
-    m_scenarios = readScenarios(sourceDir("/tests/scenarios"));
     QVERIFY(m_scenarios.size() >= 60);
+    // plainDiagnosisOf() identifies a scenario by its name.
+    for (const Scenario& scenario : m_scenarios)
+        QVERIFY2(std::ranges::count(m_scenarios, scenario.name, &Scenario::name) == 1, scenario.name.constData());
     m_seed = testSeed();
 }
 
@@ -486,7 +498,7 @@ void ScenariosTest::aNameLosesNoFinding()
     const Scenario& scenario = m_scenarios.at(index);
     QRandomGenerator random(m_seed + quint32(index));
     const bool isTraced = random.bounded(2) == 1;
-    const ProblemReport plain = diagnosisOf(scenario, 0, isTraced);
+    const ProblemReport plain = plainDiagnosisOf(scenario, isTraced);
     // The name is another spelling of a key that the diagnosis has singled out, or else that of no lock.
     const QByteArray key = random.bounded(4) == 0 ? QByteArray() : plain.groups.value(0).keys.value(0);
     Stage stage(scenario);
@@ -511,7 +523,7 @@ void ScenariosTest::aRecorderLosesNoFinding()
     QFETCH(const qsizetype, index);
     const Scenario& scenario = m_scenarios.at(index);
     for (const bool isTraced : { true, false }) {
-        const ProblemReport plain = diagnosisOf(scenario, 0, isTraced);
+        const ProblemReport plain = plainDiagnosisOf(scenario, isTraced);
         const ProblemReport recorded = recordedDiagnosisOf(scenario, isTraced);
         const QByteArray both = (isTraced ? "traced: " : "passive: ") + comparison(plain, recorded);
         QVERIFY(recorded.memory && recorded.memory->sources.contains(MemorySource::Recorder));
@@ -567,10 +579,10 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
 {
     QFETCH(const qsizetype, index);
     const Scenario& scenario = m_scenarios.at(index);
-    const QSet<QString> lasting
-        = currentWarnings(diagnosisOf(scenario, 0, false)) & currentWarnings(diagnosisOf(scenario, 0, true));
-    QRandomGenerator random(m_seed + quint32(index));
     Stage stage(scenario);
+    const QSet<QString> lasting
+        = currentWarnings(plainDiagnosisOf(scenario, false)) & currentWarnings(plainDiagnosisOf(scenario, true));
+    QRandomGenerator random(m_seed + quint32(index));
     const auto files = std::make_shared<ModelFiles>();
     for (int session = 0; session < (lasting.isEmpty() ? 2 : 4); ++session) {
         const ProblemReport report = randomSession(stage, files, random);

@@ -176,9 +176,11 @@ private:
         ++m_nowMs;
         if (m_holder >= 0 && m_nowMs >= m_heldUntilMs)
             release();
-        const qsizetype next = std::ranges::min_element(workers, {}, &LineWorker::wantsAtMs) - workers.begin();
-        if (m_holder < 0 && !workers.isEmpty() && waits(next))
-            acquire(next);
+        if (m_holder < 0 && !workers.isEmpty()) {
+            const qsizetype next = std::ranges::min_element(workers, {}, &LineWorker::wantsAtMs) - workers.begin();
+            if (waits(next))
+                acquire(next);
+        }
 
         qint32 waiters = 0;
         for (qsizetype worker = 0; worker < workers.size(); ++worker) {

@@ -4,8 +4,6 @@
 #include "redis/serverfacts.h"
 #include "redis/servertroubles.h"
 
-#include <QTimeZone>
-
 namespace lockscope::replay {
 
 namespace {
@@ -37,7 +35,11 @@ QByteArrayList modelWordsOf(const QByteArray& line)
 
 } // namespace
 
-QDateTime ModelServer::wallNow() const { return QDateTime::fromMSecsSinceEpoch(nowMs(), QTimeZone::utc()); }
+QDateTime ModelServer::wallNow() const
+{
+    static const QDateTime epoch = QDateTime::fromMSecsSinceEpoch(0).toUTC();
+    return epoch.addMSecs(nowMs());
+}
 
 QByteArray ModelServer::run(const QByteArray& monitorOutput)
 {

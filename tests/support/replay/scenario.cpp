@@ -82,7 +82,14 @@ void addScenarioLine(Scenario& scenario, const QByteArray& line, const QDir& fol
 
 qint64 Settings::time(const char* name, qint64 otherwise) const
 {
-    return has(name) ? scenarioTime(text(name)) : otherwise;
+    if (!has(name))
+        return otherwise;
+
+    // A worker asks for its times at each action.
+    thread_local QHash<QByteArray, qint64> parsed;
+    const QByteArray written = text(name);
+    const auto known = parsed.constFind(written);
+    return known != parsed.cend() ? *known : *parsed.insert(written, scenarioTime(written));
 }
 
 QList<Scenario> readScenarios(const QString& folder)
