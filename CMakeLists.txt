@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(lockscope VERSION 1.1.0 DESCRIPTION "See, understand and safely release distributed locks in Redis" LANGUAGES C CXX)
+project(lockscope VERSION 2.0.0 DESCRIPTION "See, understand and safely release distributed locks in Redis" LANGUAGES C CXX)
 
 option(LOCKSCOPE_GUI "Build the Qt Widgets application" ON)
 set(dbus_by_default ON)

@@ -35,6 +35,7 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="2.0.0" date="2027-01-08"/>
     <release version="1.1.0" date="2027-01-05"/>
     <release version="1.0.0" date="2027-01-04"/>
     <release version="0.9.0" date="2027-01-03"/>
