@@ -274,18 +274,19 @@ add_test(NAME tst_benchscripts COMMAND "${CMAKE_COMMAND}" -E env python3 -B "${C
 set_tests_properties(tst_benchscripts PROPERTIES LABELS docs TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}")
 
-# These keep several threads or servers busy, so each counts as four tests.
-set_tests_properties(tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies PROPERTIES PROCESSORS 4)
+# These keep several threads or servers busy, so each counts as three tests. They start first, because ctest gives every slot
+# that becomes free to a smaller test, and would leave them until the end.
+set_tests_properties(tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies PROPERTIES PROCESSORS 3 COST 300)
 # Their results depend on the server's version, so CI runs them on current servers too.
 set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst_clisidekeys tst_cliwholehold tst_hashfields
     tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks
     APPEND PROPERTY LABELS versioned)
 # The longest first, also where ctest has not yet seen how long they take.
-set_tests_properties(tst_stresstopologies tst_overload tst_problemalerts tst_verdictinvariants tst_causes
+set_tests_properties(tst_problemalerts tst_verdictinvariants tst_causes
     tst_cliservermemory tst_climemory tst_sharing tst_clianswers tst_cliservercopies tst_clisidekeys PROPERTIES COST 90)
 set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_stressrun tst_outages tst_cliillserver
     tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_pollwatch tst_sharedserver
-    tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_historytruth tst_install
+    tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_install
     tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.

@@ -330,7 +330,8 @@ void ClientsPageTest::theTabsStayAndAFixedCauseIsPast()
     QTRY_VERIFY_WITH_TIMEOUT(workers.holds() >= enough, clientsPatience);
     QVERIFY(finishTrace());
     keepPicture(*m_window->shell, u"tabs-after-%1"_s.arg(size.width()));
-    QCOMPARE(top(), before);
+    // If the final report adds a line to the card, the scroll area enlarges the page in a later layout pass.
+    QTRY_COMPARE_WITH_TIMEOUT(top(), before, clientsPatience);
 
     // The page follows the answer line, whose own tests show when a cause is over.
     auto* trace = m_tab->findChild<SessionTrace*>();
