@@ -179,6 +179,10 @@ def watching(run: Run) -> str:
     memory = run.result("live", "watch --json with 100 000 locks")
     recorder = run.result("record", "record")
     queries = run.result("recording", "flight recorder")
+    questions = run.result("questions", "small questions, a recording of 40 MB")
+    statistics = run.result("questions", "history --stats, a recording at the default limit")
+    shares = (number(100 * questions[f"{command}, share of a whole read's CPU time"]) + "%"
+              for command in ("history --incidents", "show"))
     return table(
         MEASUREMENTS,
         ("Delay of a change, at 5,000 events per second",
@@ -188,7 +192,11 @@ def watching(run: Run) -> str:
          f"{share_of_core(recorder['percent_of_core'])}; {number(recorder['recorded events per second'])} events "
          f"per second recorded, at {number(recorder['bytes_per_event'])} bytes each", "`record`"),
         ("Reading one lock's history from 1 million events",
-         milliseconds(queries["R16 ms to the history of one lock in 10^6 events"]), "`recording`"))
+         milliseconds(queries["R16 ms to the history of one lock in 10^6 events"]), "`recording`"),
+        ("CPU time of `history --incidents` and of `show`, relative to reading a recording of 40 MB whole",
+         " and ".join(shares), "`questions`"),
+        ("Peak memory of `history --stats` with 1,000 keys in a full recording",
+         megabytes(statistics["MB"]), "`questions`"))
 
 
 def lock_operations(run: Run) -> str:
