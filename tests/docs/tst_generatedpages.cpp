@@ -66,7 +66,6 @@ QString withoutChance(QString text)
 struct Threshold {
     QString name;
     QString value; ///< with its unit
-    QString reason;
 };
 
 QString thresholdTime(qint64 ms)
@@ -78,23 +77,17 @@ QString thresholdTime(qint64 ms)
     return u"%1 ms"_s.arg(ms);
 }
 
-/// The constants of thresholds.h, each with the comment above it.
+/// The constants of thresholds.h.
 QList<Threshold> readThresholds()
 {
     static const QRegularExpression constant(uR"(^inline constexpr (\S+) (\w+) [={] ?(.*?)[ }]*;)"_s);
     QList<Threshold> all;
-    QString reason;
-    bool isInComment = false;
     for (const QStringList lines = sourceText(u"core/assessment/thresholds.h"_s).split(u'\n');
          const QString& line : lines) {
-        const bool continues = std::exchange(isInComment, line.startsWith(u"/// "));
-        if (isInComment) {
-            reason = (continues ? QString(reason + u' ') : QString()) + line.sliced(4);
-        } else if (const QRegularExpressionMatch match = constant.match(line); match.hasMatch()) {
+        if (const QRegularExpressionMatch match = constant.match(line); match.hasMatch()) {
             const QString value = match.captured(3).remove(u'\'');
             all += { match.captured(2),
-                match.captured(1) == u"Milliseconds" ? thresholdTime(value.toLongLong()) : value,
-                std::exchange(reason, {}) };
+                match.captured(1) == u"Milliseconds" ? thresholdTime(value.toLongLong()) : value };
         }
     }
     return all;
@@ -197,8 +190,8 @@ void GeneratedPagesTest::problems()
     const QList<Threshold> thresholds = readThresholds();
     QCOMPARE(thresholds.size(), sourceText(u"core/assessment/thresholds.h"_s).count(u"\ninline constexpr "_s));
     QMap<QString, QString> descriptions = readRuleDescriptions(thresholds);
-    QString page = generatedPageHead(
-        "Problems and thresholds", "`core/assessment/rules/descriptions.txt` and `core/assessment/thresholds.h`");
+    QString page
+        = generatedPageHead("Problems", "`core/assessment/rules/descriptions.txt` and `core/assessment/thresholds.h`");
     page += u"\nA [diagnosis](diagnosis.md) gives each problem a kind, and names the rule that found it.\n"_s;
     for (int kind = 0; kind < problemKindCount; ++kind) {
         page += u"\n## `%1`\n"_s.arg(problemKindName(ProblemKind(kind)));
@@ -212,9 +205,6 @@ void GeneratedPagesTest::problems()
     }
     QCOMPARE(descriptions.keys(), QStringList());
     QVERIFY2(!page.contains(u'{'), "descriptions.txt names a threshold that does not exist");
-    page += u"\n## Thresholds\n\n| Name | Value | Reason |\n| --- | --- | --- |\n"_s;
-    for (const Threshold& threshold : thresholds)
-        page += u"| `%1` | %2 | %3 |\n"_s.arg(threshold.name, threshold.value, threshold.reason);
     verifyGeneratedPage(sourcePath(u"docs/reference/problems.md"_s), page);
 }
 
