@@ -288,6 +288,10 @@ set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanrep
     tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_pollwatch tst_sharedserver
     tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_install
     tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
+# Under the sanitizers, the periodic review of 20,000 locks takes a quarter of a core. With little more than that, a scan hardly advances.
+if(LOCKSCOPE_SANITIZE)
+    set_tests_properties(tst_watchload PROPERTIES PROCESSORS 3 COST 300)
+endif()
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts
