@@ -79,7 +79,10 @@ while read -r groups; do
         groups+="|$next" built=$((built + 1))
     done
     say "running the tests of $groups"
-    "${tests[@]}" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
+    # Without the CLI's tests, which mostly wait, 16 jobs can delay the timed steps of the lab's tests too much.
+    jobs=16
+    [[ $groups == app* ]] || jobs=8
+    ctest --preset "$preset" --parallel "$jobs" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&

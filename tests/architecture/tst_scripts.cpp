@@ -541,6 +541,13 @@ void ScriptsTest::builtGroupsShareOneRun()
     system.stub("cmake", "case $* in *tests_of_core*) exit 1 ;; esac");
     const ScriptResult broken = system.run("test.sh");
     QVERIFY2(broken.status == 1 && broken.calls.contains("--label-regex app --"), broken.calls.constData());
+
+    // The build of the second group waits for the tests of the first, which keeps the groups apart.
+    system.stub("ctest", R"(touch "$SYSTEM/finish")");
+    system.stub("cmake", "case $* in *tests_of_core*) " + untilFinish() + " ;; esac");
+    const ScriptResult apart = system.run("test.sh");
+    QVERIFY2(apart.calls.contains("--parallel 16 --label-regex app --"), apart.calls.constData());
+    QVERIFY2(apart.calls.contains("--parallel 8 --label-regex core|ui|"), apart.calls.constData());
 }
 
 void ScriptsTest::thePartsOfATestRunEverythingOnce()
