@@ -274,9 +274,9 @@ add_test(NAME tst_benchscripts COMMAND "${CMAKE_COMMAND}" -E env python3 -B "${C
 set_tests_properties(tst_benchscripts PROPERTIES LABELS docs TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${test_tools}")
 
-# These keep several threads or servers busy, so each counts as three tests. They start first, because ctest gives every slot
-# that becomes free to a smaller test, and would leave them until the end.
-set_tests_properties(tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies PROPERTIES PROCESSORS 3 COST 300)
+# These keep several threads or servers busy, so each counts as three tests. They run last whatever their cost, because ctest
+# gives every slot that becomes free to a smaller test.
+set_tests_properties(tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopologies PROPERTIES PROCESSORS 3)
 # Their results depend on the server's version, so CI runs them on current servers too.
 set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst_clisidekeys tst_cliwholehold tst_hashfields
     tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks
@@ -290,7 +290,7 @@ set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanrep
     tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
 # Under the sanitizers, the periodic review of 20,000 locks takes a quarter of a core. With little more than that, a scan hardly advances.
 if(LOCKSCOPE_SANITIZE)
-    set_tests_properties(tst_watchload PROPERTIES PROCESSORS 3 COST 300)
+    set_tests_properties(tst_watchload PROPERTIES PROCESSORS 3)
 endif()
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
