@@ -45,7 +45,7 @@ if [[ $libraries == yes ]]; then
 fi
 
 # An option -j given to test.sh comes later and wins.
-tests=(ctest --preset "$preset" --parallel 16)
+tests=(ctest --preset "$preset" --parallel 8)
 
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.
@@ -74,14 +74,17 @@ say "building and running the tests (build/$preset)"
 status=0 built=0
 while read -r groups; do
     built=$((built + 1))
-    # Each run ends with idle slots, so the groups that need no compiling share one.
-    while read -r -t 15 next; do
-        groups+="|$next" built=$((built + 1))
-    done
+    jobs=8
+    if [[ $groups == app ]]; then
+        # The CLI's tests mostly wait. With this many jobs, those of the lab and the window fail on a slow machine.
+        jobs=16
+    else
+        # Each run ends with idle slots, so the groups that need no compiling share one.
+        while read -r -t 15 next; do
+            groups+="|$next" built=$((built + 1))
+        done
+    fi
     say "running the tests of $groups"
-    # Without the CLI's tests, which mostly wait, 16 jobs can delay the timed steps of the lab's tests too much.
-    jobs=16
-    [[ $groups == app* ]] || jobs=8
     ctest --preset "$preset" --parallel "$jobs" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10

@@ -530,9 +530,10 @@ void ScriptsTest::builtGroupsShareOneRun()
     const StubSystem system("installed-debian");
     const ScriptResult result = system.run("test.sh");
     QCOMPARE(result.status, 0);
-    QVERIFY2(result.calls.contains("--label-regex app|core|ui|architecture|docs|fuzz|integration --"),
+    QVERIFY2(result.calls.contains("--parallel 16 --label-regex app --"), result.calls.constData());
+    QVERIFY2(result.calls.contains("--parallel 8 --label-regex core|ui|architecture|docs|fuzz|integration --"),
         result.calls.constData());
-    QCOMPARE(result.calls.count("ctest --preset"), 1);
+    QCOMPARE(result.calls.count("ctest --preset"), 2);
 
     system.stub("ctest", "case $* in *--label-regex*) exit 8 ;; esac");
     QCOMPARE(system.run("test.sh").status, 8);
@@ -541,13 +542,6 @@ void ScriptsTest::builtGroupsShareOneRun()
     system.stub("cmake", "case $* in *tests_of_core*) exit 1 ;; esac");
     const ScriptResult broken = system.run("test.sh");
     QVERIFY2(broken.status == 1 && broken.calls.contains("--label-regex app --"), broken.calls.constData());
-
-    // The build of the second group waits for the tests of the first, which keeps the groups apart.
-    system.stub("ctest", R"(touch "$SYSTEM/finish")");
-    system.stub("cmake", "case $* in *tests_of_core*) " + untilFinish() + " ;; esac");
-    const ScriptResult apart = system.run("test.sh");
-    QVERIFY2(apart.calls.contains("--parallel 16 --label-regex app --"), apart.calls.constData());
-    QVERIFY2(apart.calls.contains("--parallel 8 --label-regex core|ui|"), apart.calls.constData());
 }
 
 void ScriptsTest::thePartsOfATestRunEverythingOnce()
