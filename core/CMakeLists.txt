@@ -78,5 +78,9 @@ lockscope_configure_core_part(lockscope_fast OPTIMIZED)
 lockscope_configure_core_part(lockscope_core)
 if(NOT LOCKSCOPE_LARGE_BATCHES)
     target_precompile_headers(lockscope_fast PRIVATE ${core_headers})
+elseif(LOCKSCOPE_SANITIZE)
+    # Unoptimized, the sanitized tests take several times as long. With small batches, all of the core shares one precompiled
+    # header, and therefore one level of optimization.
+    target_compile_options(lockscope_fast PRIVATE -O1)
 endif()
 lockscope_reuse_core_headers(lockscope_core)
