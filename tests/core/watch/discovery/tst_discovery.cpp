@@ -96,6 +96,8 @@ std::unique_ptr<LiveDeployment> DiscoveryTest::open(Pace pace)
     options.watchLocks = false;
     options.readOnly = true;
     options.watch.pace = pace;
+    // At full pace, a reply waits behind thousands of others, which a sanitized build needs many seconds to handle.
+    options.watch.commandTimeout = 60s;
     auto deployment = LiveDeployment::create(options);
     if (!deployment)
         return nullptr;
@@ -129,6 +131,9 @@ std::vector<ExpectedLock> DiscoveryTest::writeFixture(const QString& name)
     const FamilyCase& first = fixture.cases.first();
     for (const QByteArrayList& words : first.commands)
         ask(words);
+    // The libraries' default TTLs can end before a slow machine has searched.
+    for (const ExpectedLock& lock : first.locks)
+        ask({ "PEXPIRE", lock.key, "600000" });
     return { first.locks.begin(), first.locks.end() };
 }
 
