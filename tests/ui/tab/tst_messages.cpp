@@ -223,10 +223,14 @@ void MessagesTest::aSuccessShowsTheTimeOfItsAction()
     const MessageWindow ui;
     const auto now = [] { return wallSecondText(QDateTime::currentMSecsSinceEpoch()); };
     QTRY_VERIFY_WITH_TIMEOUT(ui.window.model()->rowCount() == 2, messagePatience);
-    const QString before = now();
+    const qint64 firstSecond = QDateTime::currentSecsSinceEpoch();
     ForceReleaseResult result = ui.reportRelease(false);
+    const qint64 lastSecond = QDateTime::currentSecsSinceEpoch();
+    QStringList duringRelease;
+    for (qint64 second = firstSecond; second <= lastSecond; ++second)
+        duringRelease += wallSecondText(second * 1000);
     const QString releasedAt = timeOf(ui.release());
-    QVERIFY2(releasedAt == before || releasedAt == now(), qPrintable(releasedAt));
+    QVERIFY2(duringRelease.contains(releasedAt), qPrintable(releasedAt));
 
     QTRY_VERIFY(now() != releasedAt);
     result.next.emplace().kind = NextHolder::Kind::Other;
@@ -389,7 +393,9 @@ void MessagesTest::theLockPageDoesNotReleaseTheNextHolder()
     QVERIFY(!card->findChild<QToolButton*>(u"releaseLocks"_s)->isEnabled());
 
     ui.window.pages().open(ActionId::FocusTable);
-    QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled() && ui.select("lock:a"));
+    QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled());
+    QTRY_VERIFY_WITH_TIMEOUT(
+        ui.select("lock:a"), messagePatience); // the list adds the row later than the card shows it
     ui.action(ActionId::ShowLockHistory)->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(card->findChild<QToolButton*>(u"releaseLocks"_s)->isEnabled(), messagePatience);
 }
