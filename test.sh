@@ -44,7 +44,7 @@ if [[ $libraries == yes ]]; then
     exec tests/libraries/run.sh "build/$preset/app/cli/lockscope-cli" "${options[@]:1}"
 fi
 
-# An option -j given to test.sh comes later and wins.
+# With more jobs, tests exceed their time limits on two slow cores. An option -j given to test.sh comes later and wins.
 tests=(ctest --preset "$preset" --parallel 8)
 
 if [[ $named == yes ]]; then
@@ -74,18 +74,12 @@ say "building and running the tests (build/$preset)"
 status=0 built=0
 while read -r groups; do
     built=$((built + 1))
-    jobs=8
-    if [[ $groups == app ]]; then
-        # The CLI's tests mostly wait. With this many jobs, those of the lab and the window fail on a slow machine.
-        jobs=16
-    else
-        # Each run ends with idle slots, so the groups that need no compiling share one.
-        while read -r -t 15 next; do
-            groups+="|$next" built=$((built + 1))
-        done
-    fi
+    # Each run ends with idle slots, so the groups that need no compiling share one.
+    while read -r -t 15 next; do
+        groups+="|$next" built=$((built + 1))
+    done
     say "running the tests of $groups"
-    ctest --preset "$preset" --parallel "$jobs" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
+    "${tests[@]}" --label-regex "$groups" "${options[@]}" </dev/null || status=$?
 done < <(
     niceness=10
     build_preset "$root" "$preset" --target tests_of_app "${quiet[@]}" >&2 && echo app &&

@@ -530,10 +530,9 @@ void ScriptsTest::builtGroupsShareOneRun()
     const StubSystem system("installed-debian");
     const ScriptResult result = system.run("test.sh");
     QCOMPARE(result.status, 0);
-    QVERIFY2(result.calls.contains("--parallel 16 --label-regex app --"), result.calls.constData());
-    QVERIFY2(result.calls.contains("--parallel 8 --label-regex core|ui|architecture|docs|fuzz|integration --"),
+    QVERIFY2(result.calls.contains("--parallel 8 --label-regex app|core|ui|architecture|docs|fuzz|integration --"),
         result.calls.constData());
-    QCOMPARE(result.calls.count("ctest --preset"), 2);
+    QCOMPARE(result.calls.count("ctest --preset"), 1);
 
     system.stub("ctest", "case $* in *--label-regex*) exit 8 ;; esac");
     QCOMPARE(system.run("test.sh").status, 8);

@@ -14,7 +14,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int longestWait = 20000;
+constexpr int longestWait = 60'000;
 
 } // namespace
 
