@@ -422,7 +422,10 @@ void TracePanelTest::aDiagnosisMovesNoButtonOfThePage()
 
     // The lanes, the sentence and the card change with the results.
     QVERIFY(ui.consent());
-    QVERIFY(ui.waitUntil([&] { return buttons() != before || visibleText(ui.page()).contains(u"Tracing, 2 of"); }));
+    // A slow machine does not show every second.
+    const QRegularExpression progress(u"Tracing, (\\d+) of"_s);
+    const auto tracedSeconds = [&] { return progress.match(visibleText(ui.page())).captured(1).toInt(); };
+    QVERIFY(ui.waitUntil([&] { return buttons() != before || tracedSeconds() >= 2; }));
     QCOMPARE(buttons(), before);
     QVERIFY(ui.cancel());
     QCOMPARE(buttons(), before);
