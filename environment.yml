@@ -14,7 +14,6 @@ dependencies:
   - pkg-config
   - qt6-main >=6.4
   - libhiredis
-  - cpp-expected
   - zlib
   - zstd
   - libzip

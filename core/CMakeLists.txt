@@ -33,14 +33,14 @@ foreach(names IN LISTS fast)
     list(APPEND fast_sources ${found})
 endforeach()
 
-set(core_headers <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>
+set(core_headers <algorithm> <chrono> <deque> <expected> <functional> <memory> <optional> <ranges> <vector>
     <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
-    <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
+    <QSslSocket> <QString> <QTimer>)
 
 function(lockscope_configure_core_part part)
     target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")
     target_link_libraries(${part}
-        PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent tl::expected
+        PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent
         PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd PkgConfig::yaml PkgConfig::zip)
     lockscope_run_moc(${part})
     lockscope_compile_in_batches(${part} ${ARGN})

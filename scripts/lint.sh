@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # lint.sh [--changed | FILE…]: runs the linters. Every finding is an error.
-# clang-format and shellcheck check all files. clang-tidy, clazy, flake8 and mypy check the files that were added after the baseline commit:
+# clang-format and shellcheck check all files. clang-tidy, flake8 and mypy check the files that were added after the baseline commit:
 # all of them, those that differ from main (--changed), or the named ones. Checks that have passed are cached: see lint_cache.py.
-# Unless files are named, each changed C++ file must also compile by itself: see lint_includes.py.
+# Unless files are named, each changed C++ file must also compile by itself (lint_includes.py), and each library as one unit (lint_names.py).
 set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 
@@ -76,10 +76,11 @@ for file in "${typed[@]}"; do
 done
 
 if ((${#cpp[@]})) || [[ $has_names == no ]]; then
-    cmake -S . -B build/lint -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DLOCKSCOPE_BENCHMARKS=ON \
-        -DLOCKSCOPE_QUICK_BUILD=ON --log-level=ERROR >/dev/null
+    cmake -S . -B build/lint -G Ninja --toolchain cmake/clang.cmake -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON \
+        -DLOCKSCOPE_BENCHMARKS=ON -DLOCKSCOPE_QUICK_BUILD=ON --log-level=ERROR >/dev/null
     cmake --build build/lint --target moc -- --quiet
 fi
 ((${#cpp[@]} == 0)) || python3 -B scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
 [[ $has_names == yes ]] || python3 -B scripts/lint_includes.py build/lint "$includes_checked" || status=1
+[[ $has_names == yes ]] || python3 -B scripts/lint_names.py build/lint || status=1
 exit "$status"

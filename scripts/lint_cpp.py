@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""lint_cpp.py BUILD FILE...: runs clang-tidy and clazy on exactly these C++ files. Called by lint.sh.
+"""lint_cpp.py BUILD FILE...: runs clang-tidy on exactly these C++ files. Called by lint.sh.
 
 Parsing Qt's headers takes most of the time, so several files are checked as one translation unit.
 Findings in other files are not reported. A unit that has passed is skipped until one of its inputs changes. The
@@ -17,6 +17,8 @@ from pathlib import Path
 from lint_cache import ROOT, PassedChecks, digest, file_digest, tool_digest
 
 BATCH_SIZE = 64
+COMPILER = "clang++-22"
+TIDY = "clang-tidy-22"
 
 
 def compile_flags(build: Path) -> list[str]:
@@ -28,11 +30,11 @@ def compile_flags(build: Path) -> list[str]:
         for word, following in zip(words, words[1:]):
             if word == "-isystem":
                 includes[word + following] = None
-            elif word.startswith("-I"):
+            elif word.startswith(("-I", "--gcc-install-dir=")):
                 includes[word] = None
             elif word.startswith("-D"):
                 macros.setdefault(word.partition("=")[0], word)
-    return ["-std=c++2b", "-fPIC", "-fno-exceptions", *includes, *macros.values()]
+    return ["-std=c++23", "-fPIC", "-fno-exceptions", *includes, *macros.values()]
 
 
 def is_test(file: str) -> bool:
@@ -98,23 +100,17 @@ def findings(command: list[str], files: list[str], marker: str) -> tuple[list[st
 def check(build: Path, flags: list[str], files: list[str]) -> list[str]:
     unit = str(write_unit(build, files))
     wanted = "(" + "|".join(file.replace(".", r"\.") for file in files) + ")$"
-    found, errors = findings(["clazy-standalone", "--checks=level1", f"--header-filter={wanted}", unit, "--", *flags],
-                             files, r": warning: .*\[-Wclazy")
+    command = [TIDY, "--quiet", f"--config-file={tidy_config(files)}", f"--header-filter={wanted}", unit, "--", *flags]
+    found, errors = findings(command, files, r": warning: ")
     if errors and len(files) > 1:  # names of two files can collide in one unit
         half = len(files) // 2
         return check(build, flags, files[:half]) + check(build, flags, files[half:])
-    if errors:
-        return errors
-    config = tidy_config(files)
-    tidy, errors = findings(["clang-tidy", "--quiet", f"--config-file={config}", f"--header-filter={wanted}", unit,
-                             "--", *flags], files, r": warning: ")
-    return found + tidy + errors
+    return found + errors
 
 
-def unit_digest(build: Path, flags: list[str], files: list[str]) -> str | None:
-    """Returns a digest of everything that the findings of a unit depend on, or None if its headers are unknown."""
-    unit = str(write_unit(build, files))
-    listed = subprocess.run(["clang++", "-M", "-MT", "unit", *flags, unit], capture_output=True, text=True)
+def unit_digest(unit: Path, flags: list[str], tool: str, settings: list[str]) -> str | None:
+    """Returns a digest of everything that the tool's findings depend on, or None if the unit's headers are unknown."""
+    listed = subprocess.run([COMPILER, "-M", "-MT", "unit", *flags, unit], capture_output=True, text=True)
     if listed.returncode != 0:
         return None
 
@@ -123,14 +119,14 @@ def unit_digest(build: Path, flags: list[str], files: list[str]) -> str | None:
     if not all(map(os.path.isfile, included)):
         return None
 
-    inputs = [*included, tidy_config(files), os.path.abspath(__file__)]
-    return digest([tool_digest("clang-tidy"), tool_digest("clazy-standalone"), *flags, *map(file_digest, inputs)])
+    inputs = [*included, *settings, os.path.abspath(__file__)]
+    return digest([tool_digest(tool), *flags, *map(file_digest, inputs)])
 
 
 def check_unless_passed(build: Path, flags: list[str], files: list[str]) -> list[str] | None:
     """Returns the findings of a unit, or None if the unit has passed before."""
     passed = PassedChecks()
-    key = unit_digest(build, flags, files)
+    key = unit_digest(write_unit(build, files), flags, TIDY, [tidy_config(files)])
     if key and passed.contains(key):
         return None
 
@@ -145,7 +141,7 @@ def main() -> int:
     files = [os.path.relpath(file) for file in sys.argv[2:]]
     flags = compile_flags(build)
     units = batches(files)
-    print(f"lint.sh: clang-tidy and clazy on {len(files)} files in {len(units)} batches", flush=True)
+    print(f"lint.sh: clang-tidy on {len(files)} files in {len(units)} batches", flush=True)
     results = []
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         for result in pool.map(lambda unit: check_unless_passed(build, flags, unit), units):

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from lint_cache import PassedChecks, digest, tool_digest
-from lint_cpp import compile_flags
+from lint_cpp import COMPILER, compile_flags
 
 INCLUDE = re.compile(rb'^#\s*include\s*["<](.+?)[">]', re.MULTILINE)
 INCLUDE_ROOTS = ("core", "ui", "app", "tests", ".")
@@ -71,12 +71,12 @@ def changed_files(old: Sources, new: Sources) -> list[str]:
 
 def errors_in(file: str, sources: Sources, flags: list[str]) -> str:
     texts = [sources.texts.get(name, b"").hex() for name in (file, str(Path(file).with_suffix(".h")))]
-    key = digest([tool_digest("clang++"), file, *texts, *sorted(sources.includes(file))])
+    key = digest([tool_digest(COMPILER), file, *texts, *sorted(sources.includes(file))])
     passed = PassedChecks()
     if passed.contains(key):
         return ""
 
-    command = ["clang++", "-fsyntax-only", "-w", "-ferror-limit=3", *flags, "-x", "c++", file]
+    command = [COMPILER, "-fsyntax-only", "-w", "-ferror-limit=3", *flags, "-x", "c++", file]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace")
     if done.returncode != 0:
         return f"{done.stderr}lint.sh: {file} does not compile by itself"

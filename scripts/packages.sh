@@ -10,7 +10,7 @@ least_gcc=16 least_clang=14 least_cmake=4.4 least_qt=6.4
 packages_build=(
     binutils libc6-dev ninja-build pkg-config
     qt6-base-dev qt6-svg-dev qt6-l10n-tools
-    libhiredis-dev libexpected-dev zlib1g-dev libzstd-dev libncurses-dev libyaml-dev libzip-dev
+    libhiredis-dev zlib1g-dev libzstd-dev libncurses-dev libyaml-dev libzip-dev
     qtkeychain-qt6-dev
 )
 packages_run=(
@@ -41,8 +41,9 @@ packages_portable=(libqt6sql6-sqlite qt6-translations-l10n)
 packages_portable_window=("${packages_portable[@]}" qt6-qpa-plugins qt6-wayland libsecret-1-0 fonts-dejavu-core xkb-data xz-utils)
 # Debian 12 has these in the package of the library.
 grep -qs '^VERSION_ID="12"' /etc/os-release || packages_portable_window+=(qt6-svg-plugins)
-packages_lint=(clang clang-format clang-tidy clazy shellcheck python3 flake8 mypy)
-packages_sanitize=(clang libclang-rt-dev llvm) # llvm-symbolizer names the functions in a report
+# The formatter stays at Debian 12's default version, because another one would reformat files.
+packages_lint=(clang-22 clang-tidy-22 clang-format shellcheck python3 flake8 mypy)
+packages_sanitize=(clang-22 libclang-rt-22-dev llvm-22) # llvm-symbolizer names the functions in a report
 
 no_services=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/noservices
 

@@ -41,7 +41,7 @@ target_include_directories(lockscope_testsupport PUBLIC "${PROJECT_SOURCE_DIR}/t
 target_link_libraries(lockscope_testsupport PUBLIC lockscope_lab Qt6::Test PRIVATE ZLIB::ZLIB)
 lockscope_run_moc(lockscope_testsupport)
 lockscope_compile_in_batches(lockscope_testsupport)
-set(test_headers <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector> <tl/expected.hpp>
+set(test_headers <algorithm> <chrono> <deque> <expected> <functional> <memory> <optional> <vector>
     <QFile> <QFuture> <QJsonArray> <QJsonObject> <QProcess> <QRandomGenerator> <QSignalSpy> <QTest> <QTimer>)
 target_precompile_headers(lockscope_testsupport PRIVATE ${test_headers})
 if(LOCKSCOPE_GUI)

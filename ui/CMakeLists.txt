@@ -18,7 +18,7 @@ if(NOT LOCKSCOPE_LARGE_BATCHES)
     target_precompile_headers(lockscope_ui PRIVATE
         <algorithm> <array> <chrono> <functional> <memory> <optional> <vector>
         <QCoreApplication> <QDateTime> <QFile> <QFutureWatcher> <QHeaderView> <QLabel> <QLocale> <QPushButton> <QTimer> <QVBoxLayout>
-        <tl/expected.hpp>)
+        <expected>)
 endif()
 target_compile_options(lockscope_ui PRIVATE ${LOCKSCOPE_LIGHTLY})
 lockscope_run_moc(lockscope_ui)

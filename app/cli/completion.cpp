@@ -87,7 +87,7 @@ Place placeBehind(const Grammar& grammar, const QStringList& words)
 bool startsSandbox(const Invocation& invocation)
 {
     const QList<ConnectionSpec>& specs = invocation.deployment.specs;
-    return containsBy(specs, Topology::Sandbox, &ConnectionSpec::topology);
+    return std::ranges::contains(specs, Topology::Sandbox, &ConnectionSpec::topology);
 }
 
 /// A program that prints the password may open a dialog for its own.

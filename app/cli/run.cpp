@@ -35,7 +35,7 @@ QByteArray misunderstoodText(const Error& error, const QStringList& arguments)
         if (arguments.contains(command->name()))
             page = QStringLiteral("lockscope-cli help ") + command->name();
     }
-    if (error.detail == releaseWithoutToken().value().detail)
+    if (error.detail == releaseWithoutToken().error().detail)
         page = QStringLiteral("lockscope-cli help force-release");
     return QStringLiteral("lockscope-cli: %1 (%2)\n").arg(errorMessage(error), Cli::tr("see %1").arg(page)).toUtf8();
 }

@@ -83,7 +83,7 @@ DeploymentFactory liveFactory(const GuiOptions& options)
         // Consent was given for the servers of the command line, not for any that is chosen later.
         live.watch.enableNotifications = options.enableNotifications && isOnCommandLine(choice, options);
         live.watch.commandTimeout = live.timeout;
-        return LiveDeployment::create(live).map(
+        return LiveDeployment::create(live).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
 }

@@ -316,7 +316,7 @@ Result<bool> AlertKeeper::readRules()
 bool AlertKeeper::readSilences()
 {
     const Result<QList<Silence>> read
-        = lockscope::readSilences(m_options.files, moment().wallMs).map([this](const QList<Silence>& own) {
+        = lockscope::readSilences(m_options.files, moment().wallMs).transform([this](const QList<Silence>& own) {
               return withSharedSilences(own, m_sharedSilences);
           });
     const std::optional<Error> error = read ? std::nullopt : std::optional(read.error());

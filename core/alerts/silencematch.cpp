@@ -3,7 +3,6 @@
 
 #include "alerts/alerttext.h"
 #include "base/config/typedbytes.h"
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/shortkey.h"
 #include "table/filtersyntax.h"
@@ -40,7 +39,7 @@ bool SilenceMatcher::covers(const QString& rule, const LockRecord* lock, SteadyT
 
 Result<QString> silenceSelector(const QString& match, const QList<AlertRule>& rules, const QByteArrayList& knownKeys)
 {
-    if (containsBy(rules, match, &AlertRule::name))
+    if (std::ranges::contains(rules, match, &AlertRule::name))
         return QString(ruleSelectorPrefix + match);
     for (const QByteArray typed = match.toUtf8(); const QByteArray& key : knownKeys) {
         if (isShortKeyOf(typed, key))

@@ -16,12 +16,12 @@
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
-#include "base/projection.h"
 #include "families/publictoken.h"
 #include "locks/evidence/contention.h"
 #include "locks/status/serverlineage.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -110,7 +110,8 @@ void EvidenceLedger::stampServers(Tracked& entry) const
 
 void EvidenceLedger::takeStatus(WatchStatus& status)
 {
-    const auto servers = mapTo<QList<ServerIdentity>>(status.nodes, &NodeStatus::identity);
+    const auto servers
+        = status.nodes | std::views::transform(&NodeStatus::identity) | std::ranges::to<QList<ServerIdentity>>();
     setServers(servers);
     status.isEvidenceCapped = m_clock.now() < m_fullUntil;
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holderpods.h"
 
-#include "base/lookup.h"
-
 #include <algorithm>
 
 namespace lockscope {
@@ -33,7 +31,7 @@ bool nameClient(TracedClient& client, qint64 seenMs, const HostNames& names)
 {
     const QList<NamedPod> pods = names.podsAt(client.address);
     const QString current = names.nameOf(client.address);
-    const bool isPodName = containsBy(pods, current, &NamedPod::name);
+    const bool isPodName = std::ranges::contains(pods, current, &NamedPod::name);
     // A name from the operator's file wins over that of a pod.
     if (!current.isEmpty() && !isPodName)
         client.host = current;

@@ -154,7 +154,7 @@ Status AuditAppender::appendAftermaths(const QList<AuditAftermath>& aftermaths)
 Result<QList<qint64>> AuditAppender::append(const QList<AuditRow>& rows)
 {
     if (const Status opened = open(); !opened)
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     Result<QList<qint64>> ids = m_database->append(rows);
     if (!ids)
         m_database.reset(); // whatever ails it, the next one begins anew

@@ -36,12 +36,12 @@ AuditDatabase::~AuditDatabase()
     QSqlDatabase::removeDatabase(m_name);
 }
 
-tl::unexpected<Error> AuditDatabase::failure(const QString& what) const
+std::unexpected<Error> AuditDatabase::failure(const QString& what) const
 {
     return fail(ErrorKind::Storage, HistoryText::tr("audit log %1: %2").arg(m_file, what));
 }
 
-tl::unexpected<Error> AuditDatabase::failure(const QSqlError& error) const
+std::unexpected<Error> AuditDatabase::failure(const QSqlError& error) const
 {
     enum : quint8 { Busy = 5, Locked = 6, ReadOnly = 8, InputOutput = 10, Full = 13, CannotOpen = 14 };
     switch (error.nativeErrorCode().toInt() & 0xFF) { // the rest of the number are details
@@ -211,7 +211,7 @@ Result<QList<qint64>> AuditDatabase::append(const QList<AuditRow>& rows)
 {
     // IMMEDIATE: the last hash must stay the last one until ours stands behind it.
     if (const Status begun = run(QStringLiteral("BEGIN IMMEDIATE")); !begun)
-        return tl::unexpected(begun.error());
+        return std::unexpected(begun.error());
 
     // Preparing the statement costs more than running it, so all rows share it.
     QSqlQuery insertion(m_database);

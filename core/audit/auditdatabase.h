@@ -67,9 +67,9 @@ public:
     /// The rows with all columns, whatever the file's schema is: for FROM.
     [[nodiscard]] QString source() const;
     [[nodiscard]] const QSqlDatabase& handle() const { return m_database; }
-    [[nodiscard]] tl::unexpected<Error> failure(const QString& what) const;
+    [[nodiscard]] std::unexpected<Error> failure(const QString& what) const;
     /// With the cause that SQLite's error only hints at: a full disk, a folder that is not ours, who keeps it locked.
-    [[nodiscard]] tl::unexpected<Error> failure(const QSqlError& error) const;
+    [[nodiscard]] std::unexpected<Error> failure(const QSqlError& error) const;
     /// Id and hash (hex) of the last row that the last append() wrote.
     [[nodiscard]] const QByteArray& headLine() const { return m_headLine; }
 

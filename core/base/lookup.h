@@ -24,13 +24,6 @@ template <typename Items, typename Value, typename Member>
     return findWhere(items, [&](const auto& item) { return std::invoke(member, item) == value; });
 }
 
-/// Whether the `member` of any item equals `value`.
-template <typename Items, typename Value, typename Member>
-[[nodiscard]] bool containsBy(const Items& items, const Value& value, Member member)
-{
-    return findBy(items, value, member) != nullptr;
-}
-
 /// The value of `key` in a map of Qt or of the standard library.
 template <typename Map> [[nodiscard]] auto* findValue(Map& map, const typename Map::key_type& key)
 {

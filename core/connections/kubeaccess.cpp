@@ -133,7 +133,7 @@ QStringList kubeTargetsIn(const KubeInventory& inventory)
 Result<QStringList> kubeChoicesIn(KubeChoice what, const QByteArray& output)
 {
     if (what == KubeChoice::Target)
-        return parseKubeInventory(output).map(&kubeTargetsIn);
+        return parseKubeInventory(output).transform(&kubeTargetsIn);
     QStringList names;
     for (const QByteArray& line : output.split('\n')) {
         const QString name = QString::fromUtf8(line).section(u'/', what == KubeChoice::Namespace ? 1 : 0);

@@ -24,7 +24,7 @@ struct LinkText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::LockLink)
 };
 
-tl::unexpected<Error> badLink(const QString& why) { return fail(ErrorKind::Usage, why); }
+std::unexpected<Error> badLink(const QString& why) { return fail(ErrorKind::Usage, why); }
 
 /// Equal for the spellings of one address that need no lookup.
 Endpoint comparableEndpoint(Endpoint endpoint)
@@ -167,7 +167,7 @@ bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& 
     for (const ConnectionSpec& ours : one) {
         for (const ConnectionSpec& theirs : other) {
             const auto isShared = [&theirs](const Endpoint& endpoint) {
-                return containsBy(theirs.endpoints, comparableEndpoint(endpoint), comparableEndpoint);
+                return std::ranges::contains(theirs.endpoints, comparableEndpoint(endpoint), comparableEndpoint);
             };
             if (shareKubeTarget(ours, theirs)
                 || (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared)))

@@ -16,7 +16,7 @@ namespace {
 constexpr qsizetype longestOutput = 64 * 1024;
 constexpr int longestShownProgram = 200;
 
-tl::unexpected<Error> noPassword(const QString& program, const QString& why)
+std::unexpected<Error> noPassword(const QString& program, const QString& why)
 {
     return fail(ErrorKind::Authentication, ConnectionText::tr("the password command %1 failed: %2").arg(program, why));
 }

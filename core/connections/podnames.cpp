@@ -132,8 +132,8 @@ void PodNames::query()
 
 void PodNames::finish(const Result<KubeInventory>& inventory)
 {
-    const Result<HostNames> names
-        = inventory.map([this](const KubeInventory& read) { return m_history.update(read.pods, m_isClusterWide); });
+    const Result<HostNames> names = inventory.transform(
+        [this](const KubeInventory& read) { return m_history.update(read.pods, m_isClusterWide); });
     for (Handler& handler : std::exchange(m_waiting, {}))
         handler(names);
 }

@@ -4,8 +4,6 @@
 #include "base/config/typedbytes.h"
 #include "base/files/textfile.h"
 #include "base/files/versionedjson.h"
-#include "base/lookup.h"
-#include "base/projection.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
@@ -21,6 +19,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <ranges>
 
 namespace lockscope {
 
@@ -171,7 +170,8 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
     static const QStringList known = [&fields] {
-        return mapTo<QStringList>(fields, [](const char* field) { return bareName(QString::fromLatin1(field)); });
+        return fields | std::views::transform([](const char* field) { return bareName(QString::fromLatin1(field)); })
+            | std::ranges::to<QStringList>();
     }();
     bool isGuarded = false;
     for (const QString& key : object.keys()) {
@@ -200,7 +200,7 @@ bool wantsOtherTls(const QJsonObject& object, const QList<ConnectionSpec>& specs
     for (const char* name : { "tls", "ssl" }) {
         const QJsonValue value = fieldOf(object, name);
         if (!value.isUndefined() && !value.isNull() && truthOf(value.toVariant().toString()).value_or(true)
-            && containsBy(specs, LinkKind::Tcp, &ConnectionSpec::link))
+            && std::ranges::contains(specs, LinkKind::Tcp, &ConnectionSpec::link))
             return true;
     }
     return false;
@@ -330,7 +330,7 @@ QJsonObject toJson(const SavedConnection& connection)
         object.insert(QStringLiteral("sentinel_password"), QString(passwordSourceName(PasswordSource::Keychain)));
     if (const QString databases = connection.databases.text(); !databases.isEmpty())
         object.insert(QStringLiteral("databases"), databases);
-    const auto patterns = mapTo<QJsonArray>(connection.matches, typedPattern);
+    const auto patterns = connection.matches | std::views::transform(typedPattern) | std::ranges::to<QJsonArray>();
     if (!patterns.isEmpty())
         object.insert(QStringLiteral("match"), patterns);
     if (connection.listen != ListenChoice::Auto)

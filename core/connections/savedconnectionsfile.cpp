@@ -14,7 +14,7 @@ namespace {
 
 constexpr qint64 largestFile = 16 * 1024 * 1024;
 
-tl::unexpected<Error> storage(const QString& path, const QString& why)
+std::unexpected<Error> storage(const QString& path, const QString& why)
 {
     return fail(ErrorKind::Storage, path + QStringLiteral(": ") + why);
 }

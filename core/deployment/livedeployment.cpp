@@ -5,7 +5,6 @@
 #include "base/files/filefollower.h"
 #include "base/logging.h"
 #include "base/progresslog.h"
-#include "base/projection.h"
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
@@ -116,7 +115,7 @@ public:
         if (problems)
             return {};
         auto published = [box = answers, q] { box->push([q] { Q_EMIT q->problemsPublished(); }); };
-        return ProblemKeeper::start(std::move(published)).map([this](std::unique_ptr<ProblemKeeper> keeper) {
+        return ProblemKeeper::start(std::move(published)).transform([this](std::unique_ptr<ProblemKeeper> keeper) {
             problems = std::move(keeper);
         });
     }
@@ -200,7 +199,7 @@ WriteAccess LiveDeployment::writeAccess() const { return d->gate->access(); }
 
 bool LiveDeployment::isSandbox() const { return d->options.specs.first().topology == Topology::Sandbox; }
 
-int LiveDeployment::quorumMasters() const { return sumBy<int>(d->options.specs, &ConnectionSpec::serverCount); }
+int LiveDeployment::quorumMasters() const { return serverCountOf(d->options.specs); }
 
 std::optional<LockDelta> LiveDeployment::takeDelta()
 {

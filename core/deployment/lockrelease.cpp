@@ -18,7 +18,7 @@ constexpr qsizetype looksATurn = 10;
 constexpr qsizetype mostLooksInFlight = 256;
 constexpr qsizetype mostLooksAtOnce = 32;
 constexpr qsizetype largestBulkPart = 100;
-constexpr qsizetype mostFollowedLocks = 256; // each one is polled
+constexpr qsizetype mostFollowedReleases = 256; // each one is polled
 constexpr auto shortestProgressPause = 100ms;
 constexpr int restAfterProgress = 10; // times as long as the listeners of changed() took
 
@@ -108,7 +108,7 @@ void LockRelease::prepareFollow()
         return;
     if (!m_followTicket)
         m_followTicket = std::make_shared<const char>();
-    m_deployment->prepareFollow({ previewedLocksOf(m_review).mid(0, mostFollowedLocks), m_followTicket });
+    m_deployment->prepareFollow({ previewedLocksOf(m_review).mid(0, mostFollowedReleases), m_followTicket });
 }
 
 void LockRelease::lookAtAll()
@@ -365,7 +365,7 @@ void LockRelease::readSharedHolders()
     if (!m_followTicket)
         return;
 
-    for (qsizetype i = 0; i < std::min(m_review.count(), mostFollowedLocks); ++i) {
+    for (qsizetype i = 0; i < std::min(m_review.count(), mostFollowedReleases); ++i) {
         const LockInspection& lock = m_review.at(i).found;
         if (lock.mode != LockMode::Read && lock.mode != LockMode::Semaphore)
             continue;
@@ -449,7 +449,7 @@ void LockRelease::follow()
     FollowRequest request;
     request.window = m_options.followWindow;
     request.since = SystemClock::instance().now();
-    const QList<qsizetype> followed = m_review.releasedIndexes().mid(0, m_options.isBulk ? mostFollowedLocks : -1);
+    const QList<qsizetype> followed = m_review.releasedIndexes().mid(0, m_options.isBulk ? mostFollowedReleases : -1);
     for (const qsizetype index : followed) {
         const ReleaseCandidate& candidate = m_review.at(index);
         const ForceReleaseResult& result = *candidate.result;

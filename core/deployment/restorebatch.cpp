@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/restorebatch.h"
 
-#include "base/projection.h"
 #include "base/text/plural.h"
 #include "deployment/deployment.h"
 #include "operations/model/restorable.h"
@@ -9,6 +8,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -186,7 +186,8 @@ QByteArrayList RestoreBatch::keysBeingRestored() const
 {
     if (m_step != Step::Sending)
         return {};
-    return mapTo<QByteArrayList>(m_part, [&](qsizetype index) { return m_items.at(index).lock.key; });
+    return m_part | std::views::transform([&](qsizetype index) { return m_items.at(index).lock.key; })
+        | std::ranges::to<QByteArrayList>();
 }
 
 QString RestoreBatch::summary() const

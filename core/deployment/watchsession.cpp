@@ -127,7 +127,7 @@ Status WatchSession::startAlerts()
     options.trace = [this](const Notice& notice, AlertKeeper::TraceHandler handler) {
         return m_tracer->trace(notice, std::move(handler));
     };
-    return AlertKeeper::start(options).map([this](std::unique_ptr<AlertKeeper> keeper) {
+    return AlertKeeper::start(options).transform([this](std::unique_ptr<AlertKeeper> keeper) {
         m_alerts = std::move(keeper);
         m_duty = std::make_unique<AlertDuty>(*m_alerts, m_options.masters, m_options.scope);
     });

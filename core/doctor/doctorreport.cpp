@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/doctorreport.h"
 
-#include "base/lookup.h"
-
 #include <algorithm>
 #include <functional>
 
@@ -59,7 +57,7 @@ QList<Capability> DoctorReport::lost() const
     QList<Capability> lost;
     for (const NodeCapabilities& node : nodes) {
         for (const Capability& capability : node.capabilities) {
-            const bool known = containsBy(lost, capability.name, &Capability::name);
+            const bool known = std::ranges::contains(lost, capability.name, &Capability::name);
             if (capability.state == CapabilityState::Missing && capability.isNeeded && !known)
                 lost.append(capability);
         }

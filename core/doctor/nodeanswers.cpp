@@ -10,11 +10,11 @@ namespace {
 
 /// INFO of a busy server with many databases has some ten kilobytes.
 constexpr qsizetype mostBytes = 512 * 1024;
-constexpr qsizetype mostElements = 20'000;
+constexpr qsizetype mostAnswerElements = 20'000;
 
 struct Room {
     qsizetype bytes = mostBytes;
-    qsizetype elements = mostElements;
+    qsizetype elements = mostAnswerElements;
 };
 
 bool keepInto(KeptReply& kept, ReplyView reply, Room& room)

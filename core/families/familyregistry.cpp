@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/declared/declaredfamily.h"
 #include "families/declared/familyfile.h"
@@ -25,6 +24,7 @@
 #include <algorithm>
 #include <atomic>
 #include <mutex>
+#include <ranges>
 
 namespace lockscope {
 
@@ -528,7 +528,8 @@ bool FamilyRegistry::isReserved(const QByteArray& name) const
 
 QList<QByteArray> FamilyRegistry::names() const
 {
-    return mapTo<QList<QByteArray>>(ids(), [&](FamilyId id) { return QByteArray(name(id).data(), name(id).size()); });
+    return ids() | std::views::transform([&](FamilyId id) { return QByteArray(name(id).data(), name(id).size()); })
+        | std::ranges::to<QList<QByteArray>>();
 }
 
 std::vector<FamilyId> FamilyRegistry::ids() const

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/ownlocks.h"
 
-#include "base/lookup.h"
 #include "families/model/lockscripts.h"
 #include "families/model/ownlockrule.h"
 #include "families/model/releasetransaction.h"
 #include "families/model/sidekeys.h"
 #include "families/model/wakeups.h"
 #include "locks/fencing.h"
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -161,7 +162,7 @@ QList<QByteArrayList> chosenWakeUps(const LockFamily& library, const QByteArray&
 
     QList<QByteArrayList> commands;
     for (const WakeUps shared = sharedFormWakeUps(key); const WakeUp& wakeUp : shared) {
-        if (!wakeUp.appliesTo(token) && containsBy(release->wakeUps, wakeUp.name, &WakeUp::name))
+        if (!wakeUp.appliesTo(token) && std::ranges::contains(release->wakeUps, wakeUp.name, &WakeUp::name))
             commands.append(QByteArrayList { wakeUp.command(), wakeUp.name, wakeUp.message });
     }
     return commands;

@@ -15,7 +15,7 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostSuggestedPatterns = 12;
-constexpr qsizetype longestGroupName = 40;
+constexpr qsizetype longestSuggestedName = 40;
 
 bool isKeyWordByte(char c) { return isLetter(c) || isDigit(c); }
 
@@ -36,7 +36,7 @@ QByteArray suggestedGroupName(QByteArrayView text, QByteArrayView origin)
         name = "keys";
     if (!origin.isEmpty())
         name += '-' + QCryptographicHash::hash(origin, QCryptographicHash::Sha256).first(digestBytes).toHex();
-    return name.right(longestGroupName);
+    return name.right(longestSuggestedName);
 }
 
 /// Appends bytes so that the file's parser takes them literally.
@@ -119,7 +119,7 @@ QString groupDeclaration(QByteArrayView pattern, LockRole role)
     }
     // Two sections with one name would make the whole file invalid, so a name that lost part of its pattern is tagged.
     const auto isKept = [](char c) { return isKeyWordByte(c) || QByteArrayView(":*-_").contains(c); };
-    const bool isPlain = pattern.size() <= longestGroupName && std::ranges::all_of(pattern, isKept);
+    const bool isPlain = pattern.size() <= longestSuggestedName && std::ranges::all_of(pattern, isKept);
     return groupSectionText(suggestedGroupName(pattern, isPlain ? QByteArrayView() : pattern), { escaped }, role);
 }
 

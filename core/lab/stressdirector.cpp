@@ -503,7 +503,7 @@ void StressDirector::fail(const Error& error)
 {
     if (std::exchange(m_isOver, true))
         return;
-    m_box.finish(tl::unexpected(error));
+    m_box.finish(std::unexpected(error));
     Q_EMIT finished();
 }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressrun.h"
 
-#include "base/projection.h"
 #include "lab/model/fault.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
 #include "lab/stressrunthread.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -30,8 +30,8 @@ StressChoice strategyChoice(const StrategyFacts& facts)
 
 QList<StressChoice> stressStrategies()
 {
-    return mapTo<QList<StressChoice>>(
-        strategies(), [](const auto& strategy) { return strategyChoice(strategy->facts()); });
+    return strategies() | std::views::transform([](const auto& strategy) { return strategyChoice(strategy->facts()); })
+        | std::ranges::to<QList<StressChoice>>();
 }
 
 StressChoice stressAdapterChoice() { return strategyChoice(findStrategy(adapterStrategyName)->facts()); }

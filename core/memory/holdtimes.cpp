@@ -37,14 +37,15 @@ constexpr qsizetype mostSearchedHoldFiles = 64;
 /// The latest server first. Errors: as readVersionedJson().
 Result<QList<QJsonObject>> readHoldSections(const QString& file)
 {
-    return readVersionedJson(file, largestHoldTimesFile, { HoldHistory::jsonVersion }).map([](QJsonObject latest) {
-        const QJsonArray others = latest.take(u"others").toArray();
-        QList<QJsonObject> sections { latest };
-        for (qsizetype i = 0; i < std::min(others.size(), mostFormerHoldTimes); ++i)
-            sections += others[i].toObject();
-        sections.removeIf([](const QJsonObject& section) { return !section.contains(u"patterns"); });
-        return sections;
-    });
+    return readVersionedJson(file, largestHoldTimesFile, { HoldHistory::jsonVersion })
+        .transform([](QJsonObject latest) {
+            const QJsonArray others = latest.take(u"others").toArray();
+            QList<QJsonObject> sections { latest };
+            for (qsizetype i = 0; i < std::min(others.size(), mostFormerHoldTimes); ++i)
+                sections += others[i].toObject();
+            sections.removeIf([](const QJsonObject& section) { return !section.contains(u"patterns"); });
+            return sections;
+        });
 }
 
 ServerOrigin originOfHoldSection(const QJsonObject& section, const ServerLineage& lineage)

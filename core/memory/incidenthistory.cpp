@@ -3,7 +3,6 @@
 
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
-#include "base/projection.h"
 #include "families/publictoken.h"
 #include "locks/ownholds.h"
 #include "memory/auditbook.h"
@@ -21,6 +20,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -59,7 +59,7 @@ Status addIncidentActions(Incident& incident, const QString& auditFile)
     // Without a node, the query would match the actions on every server.
     if (query.nodes.isEmpty())
         return {};
-    return AuditBook(auditFile).entriesNow(query).map([&incident](QList<AuditEntry> entries) {
+    return AuditBook(auditFile).entriesNow(query).transform([&incident](QList<AuditEntry> entries) {
         const ProblemReport& report = incident.diagnosis;
         entries.removeIf([&report](const AuditEntry& entry) {
             return !wasSentTo(entry, report.servers)
@@ -102,7 +102,7 @@ bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& inciden
 /// A force-release usually ends its incident, so its undo comes too late for isActionOfIncident().
 void addLaterRestores(RecordedIncident& incident, const QList<AuditEntry>& entries)
 {
-    auto missing = mapTo<QSet<qint64>>(incident.actions, &AuditEntry::restoredBy);
+    auto missing = incident.actions | std::views::transform(&AuditEntry::restoredBy) | std::ranges::to<QSet<qint64>>();
     for (const AuditEntry& action : std::as_const(incident.actions))
         missing.remove(action.id);
 
@@ -164,7 +164,7 @@ Status addPastIncidents(
 {
     HistoryQuery query;
     query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
-    return recordedIncidents(recording, query, auditFile).map([&](QList<RecordedIncident> past) {
+    return recordedIncidents(recording, query, auditFile).transform([&](QList<RecordedIncident> past) {
         for (RecordedIncident& one : past)
             one.origin = lineage.originOf(one.servers);
         past.removeIf([](const RecordedIncident& one) { return one.origin == ServerOrigin::OtherServer; });

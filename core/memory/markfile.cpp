@@ -5,7 +5,6 @@
 #include "base/files/textfile.h"
 #include "base/files/versionedjson.h"
 #include "base/platform/hostsystem.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "redis/kube/kubetarget.h"
 
@@ -16,6 +15,7 @@
 #include <QJsonObject>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -26,7 +26,7 @@ constexpr qint64 largestMarkFile = 16 * 1024 * 1024;
 /// Locks of our own that are remembered; the oldest are long over.
 constexpr qsizetype mostTaken = 1000;
 
-tl::unexpected<Error> markFault(const QString& path, const QString& why, ErrorKind kind = ErrorKind::Storage)
+std::unexpected<Error> markFault(const QString& path, const QString& why, ErrorKind kind = ErrorKind::Storage)
 {
     return fail(kind, path + QStringLiteral(": ") + why);
 }
@@ -171,7 +171,7 @@ Status MarkFile::update(const QString& server, qint32 database, const QByteArray
     if (marked.entry.mark || !marked.entry.takenWith.isEmpty())
         keys->append(marked);
     dropOldTaken(*keys);
-    auto list = mapTo<QJsonArray>(*keys, jsonOf);
+    auto list = *keys | std::views::transform(jsonOf) | std::ranges::to<QJsonArray>();
     const QJsonObject root { { QStringLiteral("version"), markVersion }, { QStringLiteral("marks"), list } };
     return saveFile(m_path, QJsonDocument(root).toJson());
 }

@@ -24,9 +24,8 @@ constexpr qint64 largestLockKeysFile = 8LL * 1024 * 1024;
 /// An array of UsedLockKeys::stored() for each database number.
 Result<QJsonObject> readLockKeysByDatabase(const QString& file)
 {
-    return readVersionedJson(file, largestLockKeysFile, { lockKeysFileVersion }).map([](const QJsonObject& document) {
-        return document[u"databases"].toObject();
-    });
+    return readVersionedJson(file, largestLockKeysFile, { lockKeysFileVersion })
+        .transform([](const QJsonObject& document) { return document[u"databases"].toObject(); });
 }
 
 } // namespace

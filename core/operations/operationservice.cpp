@@ -2,7 +2,6 @@
 #include "operations/operationservice.h"
 
 #include "base/logging.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "errors/errortext.h"
 #include "families/guessablevalue.h"
@@ -25,6 +24,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <ranges>
 
 // The flow of a release:
 // - Each target consists of a lock and the token of one holder. readImpact() reads the lock, finds connections that may
@@ -714,7 +714,7 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
             return;
         if (!servers || m_router.isStopping())
             return batch->refuse(servers ? makeError(ErrorKind::Cancelled) : servers.error());
-        const auto names = mapTo<QStringList>(*servers, &ServerIdentity::node);
+        const auto names = *servers | std::views::transform(&ServerIdentity::node) | std::ranges::to<QStringList>();
         batch->setPlace(auditPlaceOf(names), m_gate->environment(), *servers);
     };
     batch->start();
@@ -801,7 +801,8 @@ void OperationService::arm(const ArmRequest& request, Completion<WriteAccess> co
 {
     if (request.reason.trimmed().isEmpty())
         return completion.finish(fail(ErrorKind::Usage, OperationText::tr("enabling writes requires a reason")));
-    const auto servers = mapTo<QStringList>(m_router.map().masters, &MasterNode::name);
+    const auto servers
+        = m_router.map().masters | std::views::transform(&MasterNode::name) | std::ranges::to<QStringList>();
     const ActContext place = auditPlaceOf(servers);
     AuditIntent intent;
     intent.redisUser = place.redisUser;

@@ -20,7 +20,8 @@ struct NormalGroupText {
 
 Result<QByteArray> familiesTextOf(const QString& file)
 {
-    return readFamilyFile(file).map([](const std::optional<QByteArray>& text) { return text.value_or(QByteArray()); });
+    return readFamilyFile(file).transform(
+        [](const std::optional<QByteArray>& text) { return text.value_or(QByteArray()); });
 }
 
 QByteArray withGroupSection(const QByteArray& text, const QByteArray& section)
@@ -105,14 +106,16 @@ Result<QByteArray> proposeGroup(const QString& file, const QByteArray& key, Lock
     for (int number = 2; std::ranges::count(groups, name, &GroupDeclaration::name) > 0; ++number)
         name = stem.left(longestNumberedStem) + '-' + QByteArray::number(number);
     const QByteArray section = plain.first(nameStart) + name + plain.sliced(nameEnd);
-    return checkFamiliesText(withGroupSection(*text, section), file).map([&section] { return QByteArray(section); });
+    return checkFamiliesText(withGroupSection(*text, section), file).transform([&section] {
+        return QByteArray(section);
+    });
 }
 
 Status addGroupSection(const QString& file, const QByteArray& section)
 {
     return editFamiliesFile(file, [&](const QByteArray& text) {
         const QByteArray longer = withGroupSection(text, section);
-        return checkFamiliesText(longer, file).map([&longer] { return QByteArray(longer); });
+        return checkFamiliesText(longer, file).transform([&longer] { return QByteArray(longer); });
     });
 }
 

@@ -3,13 +3,13 @@
 
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
-#include "base/projection.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -154,7 +154,7 @@ struct IncidentEncoder {
     }
     template <typename T> static QJsonValue of(const QList<T>& items)
     {
-        return mapTo<QJsonArray>(items, [&](const T& item) { return of(item); });
+        return items | std::views::transform([&](const T& item) { return of(item); }) | std::ranges::to<QJsonArray>();
     }
     template <typename T> static QJsonValue of(const T& value)
     {

@@ -2,7 +2,6 @@
 #include "recording/historytext.h"
 
 #include "base/durationtext.h"
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "recording/recordedcoverage.h"
@@ -80,7 +79,8 @@ QString holderText(const HistoryHolder& holder)
 {
     if (holder.token == 0)
         return {};
-    const auto hasHint = [&holder](QByteArrayView name) { return containsBy(holder.owner, name, &OwnerHint::name); };
+    const auto hasHint
+        = [&holder](QByteArrayView name) { return std::ranges::contains(holder.owner, name, &OwnerHint::name); };
     const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
     if (hasHint("pid") || hasHint("thread") || hasHint("owner")
         || (hasHint("host") && holderFingerprint(holder).isEmpty()))

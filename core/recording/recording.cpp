@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recording.h"
 
-#include "base/projection.h"
 #include "families/familyregistry.h"
 
 #include <algorithm>
+#include <functional>
+#include <ranges>
 
 namespace lockscope {
 
@@ -222,7 +223,10 @@ bool Recording::continuesAfter(const Range& range, const Place& place)
     return place.wasGood && (place.knownUntilMs >= range.untilMs || (place.open && span().isLive));
 }
 
-qint64 Recording::bytesOf(const Range& range) { return sumBy<qint64>(segmentsIn(range), &Segment::length); }
+qint64 Recording::bytesOf(const Range& range)
+{
+    return std::ranges::fold_left(segmentsIn(range) | std::views::transform(&Segment::length), qint64(0), std::plus());
+}
 
 quint64 Recording::middleOf(const Range& range)
 {

@@ -107,8 +107,8 @@ private:
     [[nodiscard]] Result<size_t> findPlace();
     [[nodiscard]] Status dropOld(qint64 nowMs);
     [[nodiscard]] qint64 fileLimit() const;
-    [[nodiscard]] tl::unexpected<Error> fault(const QString& cause) const;
-    [[nodiscard]] tl::unexpected<Error> systemFault(int errorNumber) const;
+    [[nodiscard]] std::unexpected<Error> fault(const QString& cause) const;
+    [[nodiscard]] std::unexpected<Error> systemFault(int errorNumber) const;
     [[nodiscard]] qint64 targetBytes() const;
 
     const QString m_path;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/workahead.h"
-#include "base/lookup.h"
 #include "recording/recordingtext.h"
 #include "recording/segmentlayout.h"
 
@@ -120,7 +119,7 @@ bool SegmentReader::isInPlace() const
 bool SegmentReader::isStillThere(const Segment& segment)
 {
     const std::vector<Segment> now = segments();
-    return containsBy(now, segment.sequence, &Segment::sequence);
+    return std::ranges::contains(now, segment.sequence, &Segment::sequence);
 }
 
 struct SegmentPlace::Unpacker {

@@ -93,14 +93,14 @@ Result<std::unique_ptr<SegmentWriter>> SegmentWriter::open(
     return writer;
 }
 
-tl::unexpected<Error> SegmentWriter::fault(const QString& cause) const
+std::unexpected<Error> SegmentWriter::fault(const QString& cause) const
 {
     return fail(ErrorKind::Storage, RecordingText::tr("recording file %1: %2").arg(m_path, cause));
 }
 
-tl::unexpected<Error> SegmentWriter::systemFault(int errorNumber) const
+std::unexpected<Error> SegmentWriter::systemFault(int errorNumber) const
 {
-    return fail(storageError(fault(qt_error_string(errorNumber)).value().detail, errorNumber));
+    return fail(storageError(fault(qt_error_string(errorNumber)).error().detail, errorNumber));
 }
 
 Status SegmentWriter::openFile()

@@ -17,7 +17,7 @@ namespace {
 /// Stands for what only the shell knows that ran the line; no text has it.
 constexpr QChar shellVariable(0xFFFF);
 
-tl::unexpected<Error> wrongCommand(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+std::unexpected<Error> wrongCommand(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 /// An option of redis-cli.
 struct ClientOption {

@@ -90,7 +90,7 @@ Status CommandGate::armUntil(SteadyTime until)
 
 void CommandGate::disarm() { m_armedUntil.store(notArmed, std::memory_order_relaxed); }
 
-tl::unexpected<Error> CommandGate::refusal(const QString& what) const
+std::unexpected<Error> CommandGate::refusal(const QString& what) const
 {
     const bool forGood = m_readOnly.load(std::memory_order_relaxed);
     const bool unarmed = !forGood && m_environment == Environment::Production;

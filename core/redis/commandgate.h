@@ -74,7 +74,7 @@ public:
 
 private:
     [[nodiscard]] Status armUntil(SteadyTime until);
-    [[nodiscard]] tl::unexpected<Error> refusal(const QString& what) const;
+    [[nodiscard]] std::unexpected<Error> refusal(const QString& what) const;
     [[nodiscard]] bool isRefusedToo(const QByteArray& name) const;
     [[nodiscard]] bool isOfAKeptLease(const QByteArray& wire) const;
 

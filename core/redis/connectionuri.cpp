@@ -13,8 +13,10 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 namespace lockscope {
@@ -60,7 +62,7 @@ constexpr Scheme schemes[] = {
 };
 
 // None of these texts may quote what stands before the path: a password with a wrongly placed character could be in it.
-tl::unexpected<Error> wrong(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+std::unexpected<Error> wrong(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 // A `%` without two hexadecimal digits stands for itself: passwords are pasted as they are.
 QByteArray percentDecoded(const QString& text)
@@ -382,9 +384,9 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Node:
         return readNode(value);
     case UriOption::Ssh:
-        return readTunnel(parseSshDestination(value).map(&SshDestination::text));
+        return readTunnel(parseSshDestination(value).transform(&SshDestination::text));
     case UriOption::Kube:
-        return readTunnel(parseKubeTarget(value).map(&KubeTarget::via));
+        return readTunnel(parseKubeTarget(value).transform(&KubeTarget::via));
     case UriOption::Scan:
         return readScan(value);
     case UriOption::Follow:
@@ -566,6 +568,11 @@ Result<QList<ConnectionSpec>> parseConnectionUris(const QString& text)
         specs += std::move(*spec);
     }
     return specs;
+}
+
+int serverCountOf(const QList<ConnectionSpec>& specs)
+{
+    return std::ranges::fold_left(specs | std::views::transform(&ConnectionSpec::serverCount), 0, std::plus());
 }
 
 } // namespace lockscope

@@ -109,4 +109,7 @@ struct ConnectionSpec {
 /// One address, or several with blanks between them: the independent masters of one quorum. Errors: as above.
 [[nodiscard]] Result<QList<ConnectionSpec>> parseConnectionUris(const QString& text);
 
+/// The number of servers that these specs stand for.
+[[nodiscard]] int serverCountOf(const QList<ConnectionSpec>& specs);
+
 } // namespace lockscope

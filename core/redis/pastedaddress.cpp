@@ -39,7 +39,7 @@ bool isUri(const QString& text)
     return text.contains(start);
 }
 
-tl::unexpected<Error> wrongPaste(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+std::unexpected<Error> wrongPaste(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 /// `host:port,password=…,ssl=True`, with or without blanks behind the commas; no other settings have a host so.
 bool isConfiguration(const QString& text)

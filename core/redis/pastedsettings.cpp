@@ -136,7 +136,7 @@ bool isRedisUri(const QString& value)
     return value.contains(uri);
 }
 
-tl::unexpected<Error> wrongSetting(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+std::unexpected<Error> wrongSetting(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 /// `tcp://a:1, tcp://b:2` as `a:1,b:2`; any other value as it is.
 QString withoutListSchemes(QString value)

@@ -6,7 +6,6 @@
 #include "assessment/search/queryanswer.h"
 #include "assessment/storytext.h"
 #include "assessment/tracedevidence.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
@@ -24,6 +23,7 @@
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
 #include <array>
+#include <ranges>
 
 namespace lockscope {
 
@@ -73,7 +73,7 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
 
 void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
 {
-    json.array("keys", mapTo<QStringList>(problem.keys, utf8OrDisplayText));
+    json.array("keys", problem.keys | std::views::transform(utf8OrDisplayText) | std::ranges::to<QStringList>());
     json.countField("key_count", std::max<qint64>(problem.keys.size(), problem.keyCount));
     json.field("key_count_bound", countBoundName(problem.isKeyCountExact));
     json.countField("db", problem.database);

@@ -4,12 +4,12 @@
 #include "assessment/advice/contentioncause.h"
 #include "assessment/problemtext.h"
 #include "assessment/traceproblems.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosis/contentionreport.h"
 
 #include <array>
+#include <ranges>
 
 namespace lockscope {
 
@@ -89,7 +89,7 @@ void writeTraceFindingFields(JsonWriter& json, const TraceFinding& finding)
     json.field("severity", traceSeverityName(finding.severity));
     json.field("certainty", traceCertaintyName(finding.certainty));
     json.countField("db", finding.database);
-    json.array("keys", mapTo<QStringList>(finding.keys, utf8OrDisplayText));
+    json.array("keys", finding.keys | std::views::transform(utf8OrDisplayText) | std::ranges::to<QStringList>());
     json.countField("key_count", finding.keyTotal());
     writeTracedAddresses(json, "clients", finding.clients);
     json.field("more_clients", finding.hasMoreClients);
@@ -115,7 +115,7 @@ void writeFurtherProblemFields(JsonWriter& json, const Problem& problem)
     json.field("severity", traceSeverityName(problem.severity));
     json.field("certainty", traceCertaintyName(problem.certainty));
     json.countField("db", problem.database);
-    json.array("keys", mapTo<QStringList>(problem.keys, utf8OrDisplayText));
+    json.array("keys", problem.keys | std::views::transform(utf8OrDisplayText) | std::ranges::to<QStringList>());
     json.field("summary", problemSummary(problem));
 }
 

@@ -41,7 +41,7 @@ Result<RecorderAddress> parseRecorderAddress(const QString& text)
     if (text.startsWith(sshRecorderScheme))
         return parseSshRecorder(text.sliced(sshRecorderScheme.size()));
     if (text.startsWith(kubeRecorderScheme)) {
-        return parseKubeTarget(text.sliced(kubeRecorderScheme.size())).map([](const KubeTarget& target) {
+        return parseKubeTarget(text.sliced(kubeRecorderScheme.size())).transform([](const KubeTarget& target) {
             return RecorderAddress { {}, {}, target };
         });
     }

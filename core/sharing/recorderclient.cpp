@@ -134,8 +134,9 @@ void RecorderClient::fetchRecording(const MirrorPeriod& period, std::function<vo
     m_link.ask({ ShareRequest::Kind::Head, m_chosen }, [this, period](Result<QByteArray> head) {
         if (head && head->isEmpty())
             head = fail(ErrorKind::Unreadable, SharingText::tr("it has no recording yet"));
-        m_fetchStatus = head.and_then([&](const QByteArray& bytes) { return m_mirror.plan(bytes, period); })
-                            .map([this](std::deque<RecordingMirror::Range> ranges) { m_ranges = std::move(ranges); });
+        m_fetchStatus
+            = head.and_then([&](const QByteArray& bytes) { return m_mirror.plan(bytes, period); })
+                  .transform([this](std::deque<RecordingMirror::Range> ranges) { m_ranges = std::move(ranges); });
         requestRanges();
     });
 }
@@ -157,7 +158,7 @@ void RecorderClient::takeRange(const RecordingMirror::Range& range, const Result
     --m_requestedRanges;
     if (m_fetchStatus) {
         m_fetchStatus = bytes.and_then([&](const QByteArray& part) { return m_mirror.take(range, part); })
-                            .map([this](bool hasGrown) {
+                            .transform([this](bool hasGrown) {
                                 if (hasGrown && m_grown)
                                     m_grown();
                             });
@@ -172,7 +173,7 @@ void RecorderClient::fetchDocument(ShareRequest::Kind kind, const QString& file,
         if (reply && (reply->isEmpty() || shareDigest(*reply) == m_digests.value(file)))
             return done({});
         done(reply.and_then(printableDocument).and_then([&](const QByteArray& text) {
-            return saveFile(file, text).map([&] { m_digests.insert(file, shareDigest(*reply)); });
+            return saveFile(file, text).transform([&] { m_digests.insert(file, shareDigest(*reply)); });
         }));
     });
 }
@@ -215,7 +216,7 @@ void RecorderClient::fetchAlerts(const CommandTarget& target, Handler<Alerts> do
             state->savedMs -= m_clockOffset.count(); // its age decides whether the state is current
         rebuildAlertCommands(*state, target.forOthers());
         return readSilences(files, QDateTime::currentMSecsSinceEpoch() + m_clockOffset.count())
-            .map([&state](const QList<Silence>& silences) {
+            .transform([&state](const QList<Silence>& silences) {
                 return Alerts { *state, silences };
             });
     };
@@ -228,7 +229,7 @@ void RecorderClient::addSilence(const Silence& silence, Handler<void> done)
 {
     m_link.ask({ ShareRequest::Kind::Silence, m_chosen, 0, 0, silence },
         [done = std::move(done)](
-            const Result<QByteArray>& reply) mutable { done(reply.map([](const QByteArray&) {})); });
+            const Result<QByteArray>& reply) mutable { done(reply.transform([](const QByteArray&) {})); });
 }
 
 QString RecorderClient::explain(const Error& error) const

@@ -70,7 +70,7 @@ void RecorderFollower::choose()
         facts->deleteLater();
         const Result<bool> isConfirmed
             = m_client->choose(m_options.masters, m_options.databases, facts->result().value_or(ServerFacts()));
-        if (!m_deployment || !check(isConfirmed.map([](bool) {})))
+        if (!m_deployment || !check(isConfirmed.transform([](bool) {})))
             return;
         if (!*isConfirmed)
             Q_EMIT warned(SharingText::tr("The history comes from a recorder that watches %1. Lockscope cannot confirm "
@@ -119,7 +119,7 @@ void RecorderFollower::updateDocuments()
     });
     m_client->fetchIncidents([this](const Status& fetched) { check(fetched); });
     m_client->fetchAlerts(m_options.target, [this](const Result<RecorderClient::Alerts>& fetched) {
-        if (check(fetched.map([](const auto&) {})))
+        if (check(fetched.transform([](const auto&) {})))
             Q_EMIT alertsFetched(alertsForWindow(*fetched, m_client->deployment(), m_options.target));
     });
 }

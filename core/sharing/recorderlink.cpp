@@ -74,7 +74,7 @@ void RecorderLink::receive()
         if (!reply->isOk)
             result = fail(ErrorKind::Server, displayText(*result, longestRefusal));
         if (m_pending.empty())
-            return end(result ? malformedShareReply().value() : result.error());
+            return end(result ? malformedShareReply().error() : result.error());
         Handler handler = std::move(m_pending.front().handler);
         m_pending.pop_front();
         hasProgressed = true;

@@ -92,7 +92,7 @@ Result<bool> RecordingMirror::take(const Range& range, const QByteArray& bytes)
     // A listed segment that has grown would look damaged under the new table.
     if (std::ranges::any_of(m_missing, [this](const Segment& next) { return m_copied.contains(next.sequence); }))
         return false;
-    return publish().map([] { return true; });
+    return publish().transform([] { return true; });
 }
 
 Status RecordingMirror::publish()

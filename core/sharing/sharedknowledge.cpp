@@ -121,7 +121,7 @@ Result<QByteArray> SharedKnowledge::reply(const ShareRequest& request)
         return encodeRecorderAbout(about);
     }
     case Kind::Head:
-        return readSharedPart(deployment.recording, 0, segmentfile::dataStart).map([&](const QByteArray& head) {
+        return readSharedPart(deployment.recording, 0, segmentfile::dataStart).transform([&](const QByteArray& head) {
             return markedHead(head, sharedTroubles(deployment));
         });
     case Kind::Read:
@@ -129,7 +129,7 @@ Result<QByteArray> SharedKnowledge::reply(const ShareRequest& request)
     case Kind::Silences:
         return readSharedFile(deployment.alerts.silences, longestShareReply);
     case Kind::Silence:
-        return addSharedSilence(deployment, request.silence).map([] { return QByteArray(); });
+        return addSharedSilence(deployment, request.silence).transform([] { return QByteArray(); });
     case Kind::Incidents:
     case Kind::Actions:
     case Kind::Holds:

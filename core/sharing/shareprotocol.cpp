@@ -48,7 +48,7 @@ Status checkSharedSilence(const Silence& silence)
         return fail(ErrorKind::Usage, SharingText::tr("a silence requires a match, a duration and a reason"));
     if (isRemoval || !silence.selector.isEmpty())
         return {};
-    return silenceSelector(silence.match, {}, {}).map([](const QString&) {});
+    return silenceSelector(silence.match, {}, {}).transform([](const QString&) {});
 }
 
 QJsonValue printableValue(const QJsonValue& value) // NOLINT(misc-no-recursion): the parser limits the depth
@@ -124,7 +124,7 @@ Result<ShareRequest> parseShareRequest(const QByteArray& line)
     if (request.kind != ShareRequest::Kind::Silence)
         return request;
     request.silence = silenceFromJson(json[u"silence"].toObject());
-    return checkSharedSilence(request.silence).map([&request] { return request; });
+    return checkSharedSilence(request.silence).transform([&request] { return request; });
 }
 
 QByteArray encodeRecorderAbout(const RecorderAbout& about)
@@ -177,7 +177,7 @@ QByteArray shareReplyHeader(bool isOk, qsizetype length)
     return (isOk ? "ok " : "error ") + QByteArray::number(length) + '\n';
 }
 
-tl::unexpected<Error> malformedShareReply()
+std::unexpected<Error> malformedShareReply()
 {
     return fail(ErrorKind::Protocol, SharingText::tr("the reply is malformed or too long"));
 }

@@ -72,7 +72,7 @@ struct RecorderAbout {
 /// What precedes the bytes of a reply.
 [[nodiscard]] QByteArray shareReplyHeader(bool isOk, qsizetype length);
 /// The error for anything from a recorder that breaks the protocol.
-[[nodiscard]] tl::unexpected<Error> malformedShareReply();
+[[nodiscard]] std::unexpected<Error> malformedShareReply();
 
 /// Splits what a recorder sends into replies. After an error, it must not be used again.
 class ShareReplyReader {

@@ -56,7 +56,7 @@ bool matchesAnyCase(QByteArrayView pattern, QByteArrayView text)
 
 bool isGlob(const QString& text) { return text.contains(QLatin1Char('*')) || text.contains(QLatin1Char('?')); }
 
-QByteArray lowered(const QString& text) { return text.toUtf8().toLower(); }
+QByteArray loweredUtf8(const QString& text) { return text.toUtf8().toLower(); }
 
 bool ownerContains(const QString& owner, const QByteArray& lowerNeedle)
 {
@@ -156,15 +156,15 @@ LockFilter::Term LockFilter::termOf(const FilterClause& clause)
     case FilterField::Holder:
         return holderTerm(clause);
     case FilterField::State:
-        return { Kind::State, lowered(clause.value) };
+        return { Kind::State, loweredUtf8(clause.value) };
     case FilterField::Family:
-        return { Kind::Family, lowered(clause.value) };
+        return { Kind::Family, loweredUtf8(clause.value) };
     case FilterField::Mode:
-        return { Kind::Mode, lowered(clause.value) };
+        return { Kind::Mode, loweredUtf8(clause.value) };
     case FilterField::Type:
-        return { Kind::Type, lowered(clause.value) };
+        return { Kind::Type, loweredUtf8(clause.value) };
     case FilterField::Stuck:
-        return { Kind::Stuck, lowered(clause.value) };
+        return { Kind::Stuck, loweredUtf8(clause.value) };
     default:
         return comparisonTerm(clause);
     }

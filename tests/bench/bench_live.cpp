@@ -196,7 +196,7 @@ Live::Live(const SandboxServer& server, quint32 locks)
               options.hasWindow = true;
               options.watch.batchesChanges = true;
               options.auditFile = m_home.filePath(QStringLiteral("audit.sqlite"));
-              return LiveDeployment::create(options).map(
+              return LiveDeployment::create(options).transform(
                   [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
           },
           m_settings, {})

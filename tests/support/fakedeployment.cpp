@@ -104,7 +104,7 @@ QFuture<Result<LockInspection>> FakeDeployment::inspect(const InspectRequest& re
 {
     ++m_inspections;
     if (m_inspectError)
-        return answer<LockInspection>(tl::unexpected<Error>(*m_inspectError));
+        return answer<LockInspection>(std::unexpected<Error>(*m_inspectError));
     return answer<LockInspection>(look(request.key));
 }
 
@@ -112,7 +112,7 @@ QFuture<Result<ValuePage>> FakeDeployment::readValue(const ValueRequest& request
 {
     m_valueRequests.append(request);
     if (m_valueError)
-        return answer<ValuePage>(tl::unexpected<Error>(*m_valueError));
+        return answer<ValuePage>(std::unexpected<Error>(*m_valueError));
     ValuePage page = m_values.value(request.key);
     page.key = request.key;
     if (!m_values.contains(request.key))
@@ -149,7 +149,7 @@ QFuture<Result<ReleaseImpact>> FakeDeployment::assess(const InspectRequest& requ
 {
     ++m_inspections;
     if (m_inspectError)
-        return answer<ReleaseImpact>(tl::unexpected<Error>(*m_inspectError));
+        return answer<ReleaseImpact>(std::unexpected<Error>(*m_inspectError));
     ReleaseImpact impact;
     impact.seen = look(request.key);
     impact.rightsKnown = true;
@@ -169,7 +169,7 @@ QFuture<Result<AcquireGrant>> FakeDeployment::acquire(const AcquireRequest& requ
 {
     m_acquires.append(request);
     if (m_acquireError)
-        return answer<AcquireGrant>(tl::unexpected<Error>(*m_acquireError));
+        return answer<AcquireGrant>(std::unexpected<Error>(*m_acquireError));
     AcquireGrant grant { request.key,
         request.token.isEmpty() ? QByteArray("5f0c1d2e3b4a59687786a5b4c3d2e1f00f1e2d3c") : request.token, request.ttl,
         request.ttl - 12ms, now() + request.ttl - 12ms };
@@ -185,7 +185,7 @@ QFuture<Result<AcquireGrant>> FakeDeployment::extend(const ExtendRequest& reques
 {
     m_extensions.append(request);
     if (m_extendError)
-        return answer<AcquireGrant>(tl::unexpected<Error>(*m_extendError));
+        return answer<AcquireGrant>(std::unexpected<Error>(*m_extendError));
     const LockRecord* held = lock(request.key);
     if (!held || held->token != request.token)
         return answer<AcquireGrant>(fail(ErrorKind::NotHeld));
@@ -215,7 +215,7 @@ QFuture<Result<ReleaseReceipt>> FakeDeployment::release(const ReleaseRequest& re
 {
     m_releases.append(request);
     if (m_releaseError)
-        return answer<ReleaseReceipt>(tl::unexpected<Error>(*m_releaseError));
+        return answer<ReleaseReceipt>(std::unexpected<Error>(*m_releaseError));
     const LockRecord* held = lock(request.key);
     if (!held || held->token != request.token)
         return answer<ReleaseReceipt>(fail(ErrorKind::NotHeld));
@@ -227,7 +227,7 @@ QFuture<Result<QList<ForceReleaseResult>>> FakeDeployment::forceRelease(const Fo
 {
     m_forceReleases.append(request);
     if (m_forceReleaseError)
-        return answer<QList<ForceReleaseResult>>(tl::unexpected<Error>(*m_forceReleaseError));
+        return answer<QList<ForceReleaseResult>>(std::unexpected<Error>(*m_forceReleaseError));
     QList<ForceReleaseResult> results;
     for (const ForceReleaseTarget& target : request.targets)
         results.append(releaseTarget(target));
@@ -259,7 +259,7 @@ QFuture<Result<WriteAccess>> FakeDeployment::arm(const ArmRequest& request)
 {
     m_armings.append(request);
     if (m_armError)
-        return answer<WriteAccess>(tl::unexpected<Error>(*m_armError));
+        return answer<WriteAccess>(std::unexpected<Error>(*m_armError));
     m_access.armedUntil = now() + request.duration;
     m_status.readOnly = isReadOnly();
     Q_EMIT writeAccessChanged();
@@ -300,13 +300,13 @@ Status FakeDeployment::startProblemLog()
         return {};
     const auto published
         = [this] { QMetaObject::invokeMethod(this, &Deployment::problemsPublished, Qt::QueuedConnection); };
-    return ProblemKeeper::start(published).map(
+    return ProblemKeeper::start(published).transform(
         [this](std::unique_ptr<ProblemKeeper> keeper) { m_problems = std::move(keeper); });
 }
 
 Status FakeDeployment::showProblems()
 {
-    return startProblemLog().map([this] { m_problems->openView(); });
+    return startProblemLog().transform([this] { m_problems->openView(); });
 }
 
 std::optional<RecorderStatus> FakeDeployment::recorderStatus() const

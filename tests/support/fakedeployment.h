@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/async/readyfuture.h"
 #include "deployment/deployment.h"
 
 #include <QHash>
@@ -75,6 +76,43 @@ public:
     /// The log gets what takeDelta() tells.
     [[nodiscard]] ProblemKeeper* problemLog() const override { return m_problems.get(); }
     [[nodiscard]] Status showProblems() override;
+
+    // What the fake does not simulate.
+
+    void lookFor(const QByteArray& /*glob*/) override { }
+    void sampleAllPossible(bool /*all*/) override { }
+    [[nodiscard]] Status markKey(
+        qint32 /*database*/, const QByteArray& /*key*/, std::optional<KeyMark> /*mark*/) override
+    {
+        return fail(ErrorKind::NotSupported);
+    }
+    [[nodiscard]] QFuture<Result<FoundKeys>> findKeys(const LockQuery& /*query*/, Milliseconds /*limit*/) override
+    {
+        return readyFuture(Result<FoundKeys>(fail(ErrorKind::NotSupported)));
+    }
+    [[nodiscard]] QFuture<Result<TracePreflight>> preflightTrace(const TraceRequest& /*request*/) override
+    {
+        return readyFuture(Result<TracePreflight>(fail(ErrorKind::NotSupported)));
+    }
+    [[nodiscard]] QFuture<Result<TraceReport>> trace(const TraceRequest& /*request*/) override
+    {
+        return readyFuture(Result<TraceReport>(fail(ErrorKind::NotSupported)));
+    }
+    void stopTrace(TraceStop /*reason*/) override { }
+    void useHostNames(const HostNames& /*names*/) override { }
+    [[nodiscard]] QFuture<Result<HostNames>> hostNames() override { return readyFuture(Result<HostNames>()); }
+    [[nodiscard]] QFuture<Result<ResourceCounters>> findCounters(const QList<PreviewedLock>& /*locks*/) override
+    {
+        return readyFuture(Result<ResourceCounters>());
+    }
+    void prepareFollow(const FollowPreparation& /*preparation*/) override { }
+    [[nodiscard]] std::shared_ptr<HoldHistory> holdHistory() const override { return {}; }
+    [[nodiscard]] QFuture<Result<std::shared_ptr<const Recall>>> recall(const RecallQuery& /*query*/) override
+    {
+        return readyFuture(Result<std::shared_ptr<const Recall>>());
+    }
+    void useRecorder(const RecorderCopy& /*copy*/) override { }
+    void memorize(const ProblemReport& /*report*/) override { }
 
     // The script.
 

@@ -32,7 +32,7 @@ namespace lockscope {
     for (const char* fact : facts)
         patterns += QStringLiteral(R"((?<!\w)%1(?!\w))").arg(QRegularExpression::escape(QString::fromUtf8(fact)));
     const QRegularExpression pattern(patterns.join(QStringLiteral(".*")));
-    return pattern.match(text).hasMatch(); // clazy:exclude=use-static-qregularexpression
+    return pattern.match(text).hasMatch();
 }
 
 [[nodiscard]] inline bool statesFacts(const QByteArray& utf8, std::initializer_list<const char*> facts)

@@ -29,7 +29,7 @@ struct LiveWindow {
             DeploymentOptions options;
             options.specs = choice.masters();
             options.auditFile = cli.auditFile();
-            return LiveDeployment::create(options).map(
+            return LiveDeployment::create(options).transform(
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
         };
         DeploymentTab::Options options;

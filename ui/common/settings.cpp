@@ -6,7 +6,6 @@
 #include "base/config/inifile.h"
 #include "base/files/savefile.h"
 #include "base/logging.h"
-#include "base/projection.h"
 #include "base/text/addresssecrets.h"
 #include "base/text/truthword.h"
 #include "common/settingsmigration.h"
@@ -22,6 +21,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 
 namespace lockscope {
 
@@ -310,7 +310,7 @@ QStringList Settings::recentUris() const { return value(Setting::RecentUris).toS
 
 void Settings::addRecentUris(const QList<ConnectionSpec>& masters)
 {
-    const auto together = mapTo<QStringList>(masters, storableUri);
+    const auto together = masters | std::views::transform(storableUri) | std::ranges::to<QStringList>();
     const QString entry = together.join(QLatin1Char(' '));
     QStringList uris = recentUris();
     uris.removeAll(entry);

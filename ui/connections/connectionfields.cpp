@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectionfields.h"
 
-#include "base/projection.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
@@ -23,6 +22,8 @@
 #include <QSpinBox>
 #include <QToolButton>
 
+#include <ranges>
+
 namespace lockscope {
 
 namespace {
@@ -32,7 +33,7 @@ constexpr int highestDatabase = 1'000'000;
 
 QString joined(const QList<ConnectionSpec>& specs)
 {
-    const auto uris = mapTo<QStringList>(specs, storableUri);
+    const auto uris = specs | std::views::transform(storableUri) | std::ranges::to<QStringList>();
     return uris.join(QLatin1Char(' '));
 }
 

@@ -80,7 +80,7 @@ void KeychainSecretStore::write(
     job->setBinaryData(secret.reveal());
     holdProgram(job, m_patience.inAll);
     KeychainTask::run(job, id, m_patience, guard, [handler = std::move(handler)](const Result<Secret>& done) mutable {
-        handler(done.map([](const Secret&) {}));
+        handler(done.transform([](const Secret&) {}));
     });
 }
 
@@ -89,7 +89,7 @@ void KeychainSecretStore::remove(const QString& id, QObject* guard, UniqueFuncti
     auto* job = new QKeychain::DeletePasswordJob(program());
     holdProgram(job, m_patience.inAll);
     KeychainTask::run(job, id, m_patience, guard, [handler = std::move(handler)](const Result<Secret>& done) mutable {
-        handler(done.map([](const Secret&) {}));
+        handler(done.transform([](const Secret&) {}));
     });
 }
 

@@ -2,7 +2,6 @@
 #include "doctor/doctorpage.h"
 
 #include "base/files/savefile.h"
-#include "base/lookup.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
 #include "common/selectedperiod.h"
@@ -249,7 +248,7 @@ void DoctorPage::addCapabilities()
     bool lacksPermission = false;
     for (const NodeCapabilities& node : std::as_const(m_report->nodes)) {
         layout->addWidget(new CapabilityCard(node));
-        lacksPermission |= containsBy(node.capabilities, CapabilityState::Missing, &Capability::state);
+        lacksPermission |= std::ranges::contains(node.capabilities, CapabilityState::Missing, &Capability::state);
     }
 
     auto* fold = new QToolButton;

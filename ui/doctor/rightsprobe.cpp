@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/rightsprobe.h"
 
-#include "base/projection.h"
 #include "common/widgets/messagestrip.h"
 
 #include <QTimer>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -54,7 +55,7 @@ void RightsProbe::probe()
             QTimer::singleShot(probePause, this, [this] { m_isAsked = false; });
         if (!report || report->lost().isEmpty())
             return m_strip.clear();
-        const auto titles = mapTo<QStringList>(report->lost(), &Capability::title);
+        const auto titles = report->lost() | std::views::transform(&Capability::title) | std::ranges::to<QStringList>();
         m_strip.showMessage(Tone::Info, tr("This server does not allow %1.").arg(titles.join(QStringLiteral(", "))),
             tr("Open Doctor to see which features are affected."));
     });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/savedviews.h"
 
-#include "base/lookup.h"
 #include "common/settings.h"
 
 #include <QJsonArray>
@@ -64,7 +63,8 @@ QList<SavedView> SavedViews::own() const
 bool SavedViews::isUsable(const QString& name)
 {
     const QList<SavedView> ours = builtInViews();
-    return !name.trimmed().isEmpty() && name.size() <= maximumNameLength && !containsBy(ours, name, &SavedView::name);
+    return !name.trimmed().isEmpty() && name.size() <= maximumNameLength
+        && !std::ranges::contains(ours, name, &SavedView::name);
 }
 
 bool SavedViews::save(const SavedView& view)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/viewsmenu.h"
 
-#include "base/lookup.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/plaintip.h"
 
@@ -13,6 +12,8 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -93,7 +94,7 @@ void ViewsMenu::askToSave(const SavedView& present)
     const auto check = [this, name, note, save] {
         const QString text = name->text().trimmed();
         const QList<SavedView> own = m_views.own();
-        const bool isTaken = containsBy(own, text, &SavedView::name);
+        const bool isTaken = std::ranges::contains(own, text, &SavedView::name);
         const bool isFull = !isTaken && own.size() >= SavedViews::maximumCount;
         save->setEnabled(SavedViews::isUsable(text) && !isFull);
         note->setText(isTaken                           ? tr("A view with this name exists and will be replaced.")

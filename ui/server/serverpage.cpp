@@ -2,7 +2,6 @@
 #include "server/serverpage.h"
 
 #include "base/durationtext.h"
-#include "base/projection.h"
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -28,6 +27,8 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -273,7 +274,7 @@ void ServerPage::refresh()
     const WatchStatus& status = m_session.status();
     const SteadyTime now = SystemClock::instance().now();
     const QLocale locale;
-    const auto nodes = lockscope::mapTo<QStringList>(status.nodes, &NodeStatus::name);
+    const auto nodes = status.nodes | std::views::transform(&NodeStatus::name) | std::ranges::to<QStringList>();
     const QString address = nodes.isEmpty() ? unknownFigure() : nodes.join(QStringLiteral(", "));
     set(Address, tr("%1, db %2").arg(address, QString::number(status.database)));
     set(Name, serverNameText(status, m_report));

@@ -4,7 +4,6 @@
 #include "audit/auditwindow.h"
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "common/nextholders.h"
 #include "common/presentation.h"
@@ -35,6 +34,8 @@
 
 #include <QApplication>
 #include <QTimer>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -128,9 +129,10 @@ void OperationControl::release(const LockSubject& subject)
 {
     if (subject.locks.isEmpty())
         return;
-    const auto locks = mapTo<QList<LockRecord>>(subject.locks, [](const LockSubject::Lock& lock) {
+    const auto recordOf = [](const LockSubject::Lock& lock) {
         return lock.hold ? *lock.hold : recordWithoutHold(lock.key, lock.database);
-    });
+    };
+    const auto locks = subject.locks | std::views::transform(recordOf) | std::ranges::to<QList<LockRecord>>();
     const LockFilter filter = LockFilter::parse(subject.filter);
 
     const LockSubject selected = m_table.selection();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/tablecontrol.h"
 
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/session.h"
@@ -280,7 +279,8 @@ void TableControl::wireLooks()
             m_filterBar->setText(text);
         // A filter can name a holder, too.
         if (Presentation::isOn()
-            && containsBy(parseFilterClauses(m_filterBar->text()), FilterField::Holder, &FilterClause::field)) {
+            && std::ranges::contains(
+                parseFilterClauses(m_filterBar->text()), FilterField::Holder, &FilterClause::field)) {
             hidden = m_filterBar->text();
             m_filterBar->setText({});
         }

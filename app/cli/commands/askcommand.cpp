@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/durationtext.h"
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
@@ -28,7 +27,7 @@ bool hasLetGo(const LockInspection& before, const LockInspection& now)
     if (!now.exists || !now.held)
         return true;
     const auto holds = [&now](const QByteArray& token) {
-        return (now.hasToken && now.token == token) || containsBy(now.holders, token, &LockHolder::token);
+        return (now.hasToken && now.token == token) || std::ranges::contains(now.holders, token, &LockHolder::token);
     };
     if (before.holders.empty())
         return before.hasToken && !holds(before.token);

@@ -196,7 +196,7 @@ Option::Reader expiries(QList<std::optional<SteadyTime>>& place)
             return {};
         }
         const Clock& clock = SystemClock::instance();
-        return typedMoment(typed, clock.wallNow()).map([&](qint64 ms) {
+        return typedMoment(typed, clock.wallNow()).transform([&](qint64 ms) {
             const qint64 leftMs = std::clamp(ms - clock.wallNow().toMSecsSinceEpoch(), -maximumTtlMs, maximumTtlMs);
             place.append(clock.now() + Milliseconds(leftMs));
         });

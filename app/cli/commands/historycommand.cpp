@@ -649,7 +649,7 @@ Result<int> HistoryCommand::run(Session& session)
     m_lineage = markOrigins(history, m_lineage);
     const Coverage coverage = coverageOf(history, query);
     if (m_incidents || m_actions) {
-        return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).map([&] {
+        return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).transform([&] {
             noteBlindSpots(session, coverage);
             if (history.firstMs > 0)
                 session.note(coveredText(history, query.sinceMs));

@@ -127,7 +127,7 @@ Status RecordCommand::check()
         return {};
     if (names.size() > 1 && !m_options.file.isEmpty())
         return usage(Cli::tr("--out requires a single --deployment, because each deployment has its own recording"));
-    return namedDeployments(invocation()).map([this](std::vector<NamedDeployment> found) {
+    return namedDeployments(invocation()).transform([this](std::vector<NamedDeployment> found) {
         m_named = std::move(found);
     });
 }

@@ -207,11 +207,11 @@ Result<NativeArguments> ArgumentTranslator::translate()
 Status ArgumentTranslator::take(const QString& name, const QString& value)
 {
     if (name == u"-p")
-        return readNumber(value, 1, 65535).map([this](qint64 port) { m_address.port = QString::number(port); });
+        return readNumber(value, 1, 65535).transform([this](qint64 port) { m_address.port = QString::number(port); });
     if (name == u"-n" && value.front().isLetter())
         return usage(Cli::tr("expected a database number; for a Kubernetes namespace, use --kube NAMESPACE/TARGET"));
     if (name == u"-n")
-        return readNumber(value, 0, std::numeric_limits<int>::max() - 1).map([this](qint64 database) {
+        return readNumber(value, 0, std::numeric_limits<int>::max() - 1).transform([this](qint64 database) {
             m_native.client.database = int(database);
         });
     if (name != u"-o")

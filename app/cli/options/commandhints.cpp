@@ -46,13 +46,13 @@ bool isRemovalWord(const QString& word)
     return isOneOfWords(word, "unlock force-unlock del delete unlink rm remove kill break clear");
 }
 
-tl::unexpected<Error> releaseWithoutToken()
+std::unexpected<Error> releaseWithoutToken()
 {
     return usage(Cli::tr("nothing was released. To release another client's lock, use force-release. To release your "
                          "own lock, use release KEY with --token or --token-file"));
 }
 
-tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& commands)
+std::unexpected<Error> unknownCommand(const QString& typed, const QStringList& commands)
 {
     if (typed.contains(QLatin1StringView("://")))
         return usage(Cli::tr("pass the address with --uri, before or after the command"));
@@ -68,7 +68,7 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& co
                                 : Cli::tr("unknown command '%1'; did you mean %2?").arg(typed, near));
 }
 
-tl::unexpected<Error> unknownOption(const QString& typed, const QStringList& known)
+std::unexpected<Error> unknownOption(const QString& typed, const QStringList& known)
 {
     if (const QString instead = equivalentOption(typed); !instead.isEmpty())
         return usage(Cli::tr("unknown option %1; use %2").arg(typed, instead));

@@ -12,9 +12,9 @@ namespace lockscope::cli {
 /// Whether other tools remove something with this word: `del`, `unlock`, `rm` and so on.
 [[nodiscard]] bool isRemovalWord(const QString& word);
 /// Points to force-release.
-[[nodiscard]] tl::unexpected<Error> releaseWithoutToken();
-[[nodiscard]] tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& commands);
+[[nodiscard]] std::unexpected<Error> releaseWithoutToken();
+[[nodiscard]] std::unexpected<Error> unknownCommand(const QString& typed, const QStringList& commands);
 /// `typed` includes its dashes; `known` does not.
-[[nodiscard]] tl::unexpected<Error> unknownOption(const QString& typed, const QStringList& known);
+[[nodiscard]] std::unexpected<Error> unknownOption(const QString& typed, const QStringList& known);
 
 } // namespace lockscope::cli

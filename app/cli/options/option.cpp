@@ -144,7 +144,7 @@ QString nearestWord(const QString& typed, const QStringList& known)
     return near == mistyped.cend() ? QString() : *near;
 }
 
-tl::unexpected<Error> unknownWord(const QString& typed, const QStringList& known)
+std::unexpected<Error> unknownWord(const QString& typed, const QStringList& known)
 {
     const QString near = nearestWord(typed, known);
     const QString shown = displayText(argumentBytes(typed), 60);

@@ -14,7 +14,7 @@
 namespace lockscope::cli {
 
 /// What is wrong with the command line.
-[[nodiscard]] inline tl::unexpected<Error> usage(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+[[nodiscard]] inline std::unexpected<Error> usage(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 /// One option: how it is written, what it is for, and where its value goes.
 struct Option {
@@ -80,7 +80,7 @@ template <typename Number>
 /// The one that was probably meant; empty where none is near.
 [[nodiscard]] QString nearestWord(const QString& typed, const QStringList& known);
 /// `'gentel' is unknown; did you mean gentle? Known: auto, gentle, full`
-[[nodiscard]] tl::unexpected<Error> unknownWord(const QString& typed, const QStringList& known);
+[[nodiscard]] std::unexpected<Error> unknownWord(const QString& typed, const QStringList& known);
 /// One of some words, as it stands there.
 [[nodiscard]] Option::Reader oneWord(const QStringList& known, QString& place);
 /// One of some words, as `byName` (QString → std::optional) reads them.

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/historysearch.h"
 
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 
 #include <QSet>
+
+#include <ranges>
 
 namespace lockscope::cli {
 
@@ -47,7 +48,7 @@ LockHistory searchHistory(
     }
     if (query.kind() == LockQuery::Kind::KeyOrName && isForScript)
         return exact;
-    const auto keys = mapTo<QSet<QByteArray>>(found.matches, &LockMatch::key);
+    const auto keys = found.matches | std::views::transform(&LockMatch::key) | std::ranges::to<QSet<QByteArray>>();
     // An incident can name a key that only a trace has seen.
     wider.filter = [query, keys, least = std::max(found.fit, NameFit::Substring)](const QByteArray& key,
                        const QByteArray&) { return query.fit(key) >= least || keys.contains(key); };

@@ -46,7 +46,7 @@ Status RemoteRecorder::open()
     const ServerFacts facts = m_session.await(inspection, options.timeout).value_or(ServerFacts());
     if (m_session.interrupted())
         return fail(ErrorKind::Cancelled);
-    return m_client->choose(options.specs, options.watch.databases, facts).map([this](bool isConfirmed) {
+    return m_client->choose(options.specs, options.watch.databases, facts).transform([this](bool isConfirmed) {
         constexpr Milliseconds toleratedClockOffset { 2000 };
         if (!isConfirmed)
             m_session.complain(Cli::tr("the recorder watches %1; Lockscope cannot confirm that this is the same server")
@@ -143,7 +143,7 @@ std::optional<RecorderClient::Alerts> RemoteRecorder::alerts()
         return {};
     const Result<RecorderClient::Alerts> alerts = await<RecorderClient::Alerts>(
         [this](auto done) { m_client->fetchAlerts(commandTarget(m_session.invocation()), std::move(done)); });
-    return check(alerts.map([](const auto&) {})) ? std::optional(*alerts) : std::nullopt;
+    return check(alerts.transform([](const auto&) {})) ? std::optional(*alerts) : std::nullopt;
 }
 
 Result<bool> RemoteRecorder::addSilence(const Silence& silence)

@@ -21,7 +21,7 @@ void noteIfReplica(Session& session)
     }
 }
 
-tl::unexpected<Error> failWithReplicaNote(Session& session, const Error& error)
+std::unexpected<Error> failWithReplicaNote(Session& session, const Error& error)
 {
     constexpr int notHeldStatus = 1;
     if (exitStatus(error.kind) == notHeldStatus)

@@ -10,6 +10,6 @@ namespace lockscope::cli {
 /// or if the server refuses INFO. Main thread.
 void noteIfReplica(Session& session);
 /// The same, if `error` says that the lock is missing or has another holder. Returns the error.
-[[nodiscard]] tl::unexpected<Error> failWithReplicaNote(Session& session, const Error& error);
+[[nodiscard]] std::unexpected<Error> failWithReplicaNote(Session& session, const Error& error);
 
 } // namespace lockscope::cli

@@ -3,7 +3,6 @@
 
 #include "base/config/typedbytes.h"
 #include "base/files/secretfile.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "cli/session/savedproduction.h"
 #include "cli/session/terminalprompt.h"
@@ -44,7 +43,7 @@ Result<QList<FamilyId>> familyIds(const QStringList& names)
 /// Several masters hold a Redlock, and one master holds an own lock of any other family.
 Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& specs)
 {
-    const int masters = sumBy<int>(specs, &ConnectionSpec::serverCount);
+    const int masters = serverCountOf(specs);
     for (const QString& name : names) {
         if (ownLockFamilies().contains(name.toUtf8()) && masters > 1)
             return usage(
@@ -191,7 +190,7 @@ Result<Environment> saidEnvironment(const std::optional<QString>& typed)
         return *known;
     const Error unknown
         = unknownWord(name, { QStringLiteral("production"), QStringLiteral("staging"), QStringLiteral("development") })
-              .value();
+              .error();
     return usage(
         (typed ? QStringLiteral("--environment: ") : QStringLiteral("$LOCKSCOPE_ENVIRONMENT: ")) + unknown.detail);
 }
@@ -299,11 +298,11 @@ std::vector<Option> connectionOptions(Invocation& invocation)
 {
     TypedTargets& typed = invocation.typed;
     const auto readRefresh = [&typed](const QString& interval) -> Status {
-        return parsePasswordRefresh(interval).map(
+        return parsePasswordRefresh(interval).transform(
             [&typed](Milliseconds read) { typed.credentials.passwordRefresh = read; });
     };
     const auto readRecorder = [&typed](const QString& address) -> Status {
-        return parseRecorderAddress(address).map([&](const RecorderAddress&) { typed.recorder = address; });
+        return parseRecorderAddress(address).transform([&](const RecorderAddress&) { typed.recorder = address; });
     };
     return {
         { "uri", "URI", Cli::tr("server URI (default: $LOCKSCOPE_URI); for Redlock, specify once per master"),

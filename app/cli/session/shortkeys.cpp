@@ -117,13 +117,13 @@ Status findWholeKeys(Session& session, bool hasKeys)
         if (*key)
             typed = literalPattern(**key);
         else if (isShortKey(typed))
-            session.complain(unknownShortKey(typed).value().detail);
+            session.complain(unknownShortKey(typed).error().detail);
     }
     invocation.deployment.watch.matches = matches;
     return {};
 }
 
-tl::unexpected<Error> unknownShortKey(const QByteArray& shortKey)
+std::unexpected<Error> unknownShortKey(const QByteArray& shortKey)
 {
     return usage(Cli::tr("no key on the server has the short form %1. If the lock is free, pass its whole key")
                      .arg(displayText(shortKey)));

@@ -16,6 +16,6 @@ namespace lockscope::cli {
 [[nodiscard]] Status findWholeKeys(Session& session, bool hasKeys);
 
 /// The refusal of a command that would create or store a key whose short form was not found.
-[[nodiscard]] tl::unexpected<Error> unknownShortKey(const QByteArray& shortKey);
+[[nodiscard]] std::unexpected<Error> unknownShortKey(const QByteArray& shortKey);
 
 } // namespace lockscope::cli

@@ -10,7 +10,6 @@
 #include "base/config/typedbytes.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
@@ -23,6 +22,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -177,8 +177,8 @@ ValueCertainty certaintyOfAge(const HoldAge& age)
 /// One bound that is true of every hold, or else the range of their ages.
 CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
 {
-    const auto ages
-        = mapTo<std::vector<HoldAge>>(holds, [&](const JudgedHold& hold) { return shownAgeOf(*hold.lock, now); });
+    const auto ages = holds | std::views::transform([&](const JudgedHold& hold) { return shownAgeOf(*hold.lock, now); })
+        | std::ranges::to<std::vector<HoldAge>>();
 
     const auto [youngest, oldest] = std::ranges::minmax(ages, {}, &HoldAge::length);
     const bool hasLowerBound = std::ranges::count(ages, HeldBound::AtLeast, &HoldAge::bound) > 0;

@@ -22,7 +22,7 @@ class MomentText {
 constexpr qint64 momentDayMs = 86'400'000;
 constexpr qsizetype longestMoment = 100;
 
-tl::unexpected<Error> unknownMoment()
+std::unexpected<Error> unknownMoment()
 {
     return fail(ErrorKind::Usage,
         MomentText::tr("expected a time such as 03:12, 'yesterday 03:12', 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z"));

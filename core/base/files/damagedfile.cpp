@@ -28,7 +28,7 @@ Status preserveUnreadFile(const QString& path, const Error& readError)
     if (!QFileInfo(path).isFile())
         return {};
 
-    return setDamagedFileAside(path).map([&readError](const QString& aside) {
+    return setDamagedFileAside(path).transform([&readError](const QString& aside) {
         const QString cause = readError.detail.isEmpty() ? QString(errorName(readError.kind)) : readError.detail;
         qCWarning(logDeployment).noquote() << QCoreApplication::translate("lockscope::DamagedFile",
             "A stored file cannot be read (%1). Lockscope has renamed it to %2, and starts a new file.")

@@ -21,7 +21,7 @@ template <typename Contents> [[nodiscard]] Result<Contents> contentsToUpdate(con
 {
     if (read)
         return read;
-    return preserveUnreadFile(path, read.error()).map([] { return Contents(); });
+    return preserveUnreadFile(path, read.error()).transform([] { return Contents(); });
 }
 
 } // namespace lockscope

@@ -16,7 +16,7 @@ struct ZipText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Zip)
 };
 
-tl::unexpected<Error> unreadableZip(zip_error_t* error)
+std::unexpected<Error> unreadableZip(zip_error_t* error)
 {
     return fail(ErrorKind::Unreadable,
         ZipText::tr("the ZIP archive is damaged or encrypted (%1)").arg(QString::fromUtf8(zip_error_strerror(error))));

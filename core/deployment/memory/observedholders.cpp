@@ -2,7 +2,6 @@
 #include "deployment/memory/observedholders.h"
 
 #include "base/async/workerpool.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/publictoken.h"
@@ -13,6 +12,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -40,7 +40,7 @@ void addRecordedSightings(LaterHolderSearch& search, const QString& file, Millis
     if (!recording)
         return;
 
-    auto keys = mapTo<QSet<QByteArray>>(search.entries, &AuditEntry::key);
+    auto keys = search.entries | std::views::transform(&AuditEntry::key) | std::ranges::to<QSet<QByteArray>>();
     HistoryQuery query;
     query.sinceMs = std::ranges::min(search.entries, {}, &AuditEntry::atMs).atMs + clockOffset.count();
     query.filter = [&keys](const QByteArray& key, const QByteArray& /*family*/) { return keys.contains(key); };

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/declared/familysection.h"
-#include "base/lookup.h"
 #include "families/declared/familyfiletext.h"
 
 #include "base/config/conftext.h"
@@ -637,7 +636,7 @@ void FamilySection::finishFamily()
 void FamilySection::onlyFor(const char* entry, bool fits, const char* needs)
 {
     const int line = m_lines.value(entry);
-    const bool isFaulty = containsBy(m_faults, line, &FamilyFileFault::line);
+    const bool isFaulty = std::ranges::contains(m_faults, line, &FamilyFileFault::line);
     if (line > 0 && !fits && !isFaulty)
         addFault(line,
             FamilyFileText::tr("'%1' can be used only with %2")

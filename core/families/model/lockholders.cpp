@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockholders.h"
 
-#include "base/lookup.h"
-
 #include <algorithm>
 
 namespace lockscope {
@@ -22,7 +20,7 @@ bool isPlainHolder(const LockHolder& holder, LockMode mode)
 
 bool hasHolder(const std::vector<LockHolder>& holders, const QByteArray& token)
 {
-    return containsBy(holders, token, &LockHolder::token);
+    return std::ranges::contains(holders, token, &LockHolder::token);
 }
 
 template <typename Visitor> bool anyEarlierHolder(const LockRecord& record, const Visitor& visitor)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/ownerfield.h"
 
-#include "base/projection.h"
 #include "base/text/letters.h"
 #include "families/model/elements.h"
 #include "families/model/tokenshape.h"
@@ -12,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace lockscope {
 
@@ -208,7 +208,7 @@ QByteArray fixedPartsLuaPattern(const QByteArrayList& parts)
     if (parts.isEmpty())
         return "[^%s%S]"; // matches nothing
 
-    const auto literals = mapTo<QByteArrayList>(parts, luaPatternLiteral);
+    const auto literals = parts | std::views::transform(luaPatternLiteral) | std::ranges::to<QByteArrayList>();
     return '^' + literals.join("[%d.]+") + '$';
 }
 

@@ -15,6 +15,7 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -119,7 +120,7 @@ QList<OwnerHint> fromJson(const QByteArray& token)
     const QJsonObject object = QJsonDocument::fromJson(token).object();
     for (const JsonField& known : jsonFields) {
         const QJsonValue value = object.value(QLatin1StringView(known.field));
-        const bool repeated = containsBy(hints, known.name, &OwnerHint::name);
+        const bool repeated = std::ranges::contains(hints, known.name, &OwnerHint::name);
         if (repeated)
             continue;
         // In application data, `pid` is as often a product's or a parent's ID.
@@ -209,7 +210,7 @@ QString hintValue(const QList<OwnerHint>& hints, QByteArrayView name)
 void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more)
 {
     for (const OwnerHint& hint : more) {
-        const bool known = containsBy(hints, hint.name, &OwnerHint::name);
+        const bool known = std::ranges::contains(hints, hint.name, &OwnerHint::name);
         if (!known)
             hints.append(hint);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterhabits.h"
 
-#include "base/lookup.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
@@ -56,7 +55,7 @@ void AdapterHabits::addTo(StressReport& report)
     const TraceReport trace = m_analysis.report();
     for (const TraceFinding& finding : trace.findings) {
         const QByteArray kind = QString(traceKindName(finding.kind)).toLatin1();
-        const bool isKnown = containsBy(report.habits, kind, &LockHabit::kind);
+        const bool isKnown = std::ranges::contains(report.habits, kind, &LockHabit::kind);
         if (!isKnown && isAdapterHabit(finding, report))
             report.habits.append({ kind, finding.evidence, finding.fix });
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterpool.h"
 
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "lab/model/labtime.h"
 
@@ -129,7 +128,7 @@ bool AdapterPool::wasUnclaimed(quint32 key, qint64 since) const
     const qint64 disrupted = m_plan.disruptedUntil;
     if (disrupted >= 0 && disrupted >= since - m_plan.ttlNs - second)
         return false;
-    return m_releasedAt[key] < since && !containsBy(m_clients, key, &Client::claim);
+    return m_releasedAt[key] < since && !std::ranges::contains(m_clients, key, &Client::claim);
 }
 
 } // namespace lockscope

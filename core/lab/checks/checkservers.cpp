@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/checkservers.h"
 
-#include "base/projection.h"
 #include "base/randomtoken.h"
 #include "lab/checks/stepproxy.h"
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -148,7 +149,8 @@ void CheckServers::finishOpening(const Status& status)
 
 QList<ConnectionSpec> CheckServers::specs() const
 {
-    return mapTo<QList<ConnectionSpec>>(m_servers, [](const auto& server) { return server->clientSpec(); });
+    return m_servers | std::views::transform([](const auto& server) { return server->clientSpec(); })
+        | std::ranges::to<QList<ConnectionSpec>>();
 }
 
 QByteArray CheckServers::newTag() { return "lock:{" + QByteArray::number(m_tags++) + '}'; }

@@ -2,12 +2,12 @@
 #include "lab/checks/keysnapshot.h"
 
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "lab/model/stresstext.h"
 
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -62,7 +62,7 @@ QString harmText(LockHarm harm)
 
 int KeySnapshot::serverCount() const
 {
-    const auto servers = mapTo<QSet<int>>(keys, &SnapshotKey::server);
+    const auto servers = keys | std::views::transform(&SnapshotKey::server) | std::ranges::to<QSet<int>>();
     return int(servers.size());
 }
 

@@ -2,7 +2,6 @@
 #include "lab/model/stressconfig.h"
 
 #include "base/config/typedduration.h"
-#include "base/projection.h"
 #include "base/text/plural.h"
 #include "base/text/programtext.h"
 #include "lab/model/fault.h"
@@ -15,7 +14,7 @@ namespace lockscope {
 
 namespace {
 
-tl::unexpected<Error> usage(const QString& detail) { return fail(ErrorKind::Usage, detail); }
+std::unexpected<Error> usage(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
 QString text(const QByteArray& bytes) { return QString::fromUtf8(bytes); }
 
@@ -131,7 +130,7 @@ bool StressConfig::isSandbox() const
     });
 }
 
-int StressConfig::masterCount() const { return sumBy<int>(servers, &ConnectionSpec::serverCount); }
+int StressConfig::masterCount() const { return serverCountOf(servers); }
 
 bool StressConfig::isFollowed() const
 {

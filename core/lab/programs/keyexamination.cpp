@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/keyexamination.h"
 
-#include "base/projection.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -285,7 +285,7 @@ void KeyExamination::judgeCrash(const ProgramStep& acquisition, const ProgramTra
         return m_checks.pass(check);
 
     // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
-    const auto names = mapTo<QSet<QByteArray>>(steps, &ProgramStep::name);
+    const auto names = steps | std::views::transform(&ProgramStep::name) | std::ranges::to<QSet<QByteArray>>();
     const bool readsOnlyValue = names.intersects({ "GET", "MGET" }) && !names.intersects({ "TTL", "PTTL" });
     const bool isWaiting = !successor.hasFinished();
     const bool hasUnmovedTime = mayHoldTime(*acquisition.stateAfter(m_key)) && !isAged;

@@ -80,7 +80,8 @@ Task<SchedulePositions> KeySchedule::findPositions()
     co_await offerDecays(usual);
 
     SchedulePositions positions;
-    auto canPass = containsBy(m_models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
+    auto canPass
+        = std::ranges::contains(m_models, LockStart::Stale, &ProgramTrace::start) ? std::nullopt : std::optional(false);
     const SchedulePositions all = schedulePositionsOf(m_models, m_key);
     for (SchedulePosition position : all) {
         position.isGuard = m_guards.contains(position.step().sentAt());
@@ -145,7 +146,8 @@ SchedulePositions KeySchedule::indirectPositions(const SchedulePositions& direct
         if (!next || known.contains(step.shape + next->verb))
             continue;
         known.insert(step.shape + next->verb);
-        if (next->role == CommandRole::Attempt ? listsKeys : containsBy(direct, next->verb, &SchedulePosition::verb))
+        if (next->role == CommandRole::Attempt ? listsKeys
+                                               : std::ranges::contains(direct, next->verb, &SchedulePosition::verb))
             positions.append({ model, i, step.shape, repeats, next->earlierHolds, next->role });
     }
     return positions;

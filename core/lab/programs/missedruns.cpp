@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/missedruns.h"
 
-#include "base/projection.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
 QSet<QByteArray> groupsOfProgramKeys(const ProgramKeys& keys)
 {
-    return mapTo<QSet<QByteArray>>(keys, [](const ProgramKey& key) { return groupPatternOf(key.name); });
+    return keys | std::views::transform([](const ProgramKey& key) { return groupPatternOf(key.name); })
+        | std::ranges::to<QSet<QByteArray>>();
 }
 
 QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets)
@@ -57,7 +58,8 @@ ProgramKeys missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, 
     const auto commandOf
         = [](const ProgramStep& step) { return isScriptCall(step.name()) ? QByteArray() : step.name(); };
     const auto takesNewKey = [&](const ProgramStep& step) { return std::ranges::any_of(step.acquiredKeys(), isNew); };
-    const auto commandsOfNewKeys = mapTo<QSet<QByteArray>>(itemsWhere(second.steps, takesNewKey), commandOf);
+    const auto commandsOfNewKeys = itemsWhere(second.steps, takesNewKey) | std::views::transform(commandOf)
+        | std::ranges::to<QSet<QByteArray>>();
 
     keys = keys.mid(0, mostComparedKeys);
     keys.removeIf([&](const ProgramKey& key) {

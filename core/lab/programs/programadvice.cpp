@@ -2,7 +2,6 @@
 #include "lab/programs/programadvice.h"
 
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
@@ -10,6 +9,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -210,7 +210,9 @@ QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& se
 
     chosen = firstOfEach(chosen, &ProgramStep::shape).mid(0, lastCommandsShown);
     std::ranges::sort(chosen, {}, &ProgramStep::sentAt);
-    return mapTo<QStringList>(chosen, [&](const ProgramStep& step) { return stepWithReplyText(step, trace, secrets); });
+    return chosen
+        | std::views::transform([&](const ProgramStep& step) { return stepWithReplyText(step, trace, secrets); })
+        | std::ranges::to<QStringList>();
 }
 
 QString shortenedHoldText(

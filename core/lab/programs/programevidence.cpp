@@ -2,12 +2,12 @@
 #include "lab/programs/programevidence.h"
 
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "lab/model/stressprogram.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -76,7 +76,7 @@ bool takesOrFreesLock(const ProgramStep& step)
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
 void findRefusalWait(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
 {
-    const bool holderRepeats = containsBy(hold.steps, refusal.attempt.shape, &ProgramStep::shape);
+    const bool holderRepeats = std::ranges::contains(hold.steps, refusal.attempt.shape, &ProgramStep::shape);
     bool hasWritten = false;
     for (const ProgramStep& step : steps) {
         const bool blocks = step.isBlocking() && !hold.shapesOfRun.contains(step.shape);
@@ -117,7 +117,8 @@ void findSkippedWrites(
 
 QSet<QByteArray> skeletonsOf(const ProgramSteps& steps)
 {
-    return mapTo<QSet<QByteArray>>(steps, [](const ProgramStep& step) { return argumentSkeleton(step.shape); });
+    return steps | std::views::transform([](const ProgramStep& step) { return argumentSkeleton(step.shape); })
+        | std::ranges::to<QSet<QByteArray>>();
 }
 
 /// The writes to keys that the `other` run did not use.
@@ -374,7 +375,7 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     if (first == trace.steps.end())
         first = std::ranges::find_if(trace.steps, acquires);
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
-    hold.shapesOfRun = mapTo<QSet<QByteArray>>(trace.steps, &ProgramStep::shape);
+    hold.shapesOfRun = trace.steps | std::views::transform(&ProgramStep::shape) | std::ranges::to<QSet<QByteArray>>();
 
     const auto end = trace.steps.end();
     const auto deletes = [&key](const ProgramStep& step) { return step.deletes(key); };
@@ -655,7 +656,7 @@ bool isRecognizableWork(const ProgramSteps& work, const ProgramHold& hold, const
         const bool isCleanup = step.after.keys.size() < step.before.keys.size();
         const bool isRegular
             = std::ranges::equal(step.words(), twins[step.shape]->words(), {}, argumentSkeleton, argumentSkeleton);
-        return isRegular && !isCleanup && !containsBy(hold.earlier, step.shape, &ProgramStep::shape);
+        return isRegular && !isCleanup && !std::ranges::contains(hold.earlier, step.shape, &ProgramStep::shape);
     });
 }
 

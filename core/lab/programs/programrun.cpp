@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programrun.h"
 
-#include "base/projection.h"
 #include "base/text/globpattern.h"
 #include "lab/model/stresstext.h"
 
@@ -32,11 +31,11 @@ qsizetype estimatedStepBytes(const ProgramStep& step)
     constexpr qsizetype perStep = 512;
     constexpr qsizetype perText = 48;
 
-    const auto ofWord = [](const QByteArray& word) { return perText + word.size(); };
-    const auto ofState
-        = [&](const SnapshotKey& state) { return perStep + state.dump.size() + sumBy<qsizetype>(state.parts, ofWord); };
-    return perStep + step.shape.size() + sumBy<qsizetype>(step.words(), ofWord)
-        + sumBy<qsizetype>(step.before.keys + step.after.keys, ofState);
+    const auto addWord = [](qsizetype bytes, const QByteArray& word) { return bytes + perText + word.size(); };
+    qsizetype bytes = std::ranges::fold_left(step.words(), perStep + step.shape.size(), addWord);
+    for (const SnapshotKey& state : step.before.keys + step.after.keys)
+        bytes += std::ranges::fold_left(state.parts, perStep + state.dump.size(), addWord);
+    return bytes;
 }
 
 } // namespace

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programsandbox.h"
 
-#include "base/projection.h"
 #include "redis/serverfacts.h"
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -20,8 +21,13 @@ Result<QByteArrayList> sandboxReplyTexts(const Result<ReplyView>& reply)
 {
     if (!reply)
         return fail(reply.error());
-    return reply->isArray() ? mapTo<QByteArrayList>(*reply, &ReplyView::toByteArray)
-                            : QByteArrayList { reply->toByteArray() };
+    if (!reply->isArray())
+        return QByteArrayList { reply->toByteArray() };
+
+    QByteArrayList texts;
+    for (const ReplyView element : *reply)
+        texts += element.toByteArray();
+    return texts;
 }
 
 } // namespace
@@ -36,7 +42,7 @@ Task<QByteArrayList> ProgramSandbox::send(QByteArrayList words)
 
 Task<KeySnapshot> ProgramSandbox::read(int database, const ProgramKeys& keys)
 {
-    const auto names = mapTo<QByteArrayList>(keys, &ProgramKey::name);
+    const auto names = keys | std::views::transform(&ProgramKey::name) | std::ranges::to<QByteArrayList>();
     return m_trial.askSandbox<KeySnapshot>(
         [this, database, names](auto handler) { m_servers.readNamedKeys(database, names, handler); });
 }

@@ -2,7 +2,6 @@
 #include "lab/programs/programstep.h"
 
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 
 #include <QCryptographicHash>
@@ -292,7 +291,8 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
 
     ProgramStep step;
     step.database = database;
-    step.keys = mapTo<ProgramKeys>(keysOfStep(words), [=](const auto& key) { return ProgramKey { database, key }; });
+    for (const QByteArray& key : keysOfStep(words))
+        step.keys.append({ database, key });
     step.hasWriteCommand = m_writeCommands.contains(name);
 
     const bool needsSameValue = hasSetOption(words, "IFEQ") || hasSetOption(words, "IFDEQ");

@@ -2,12 +2,12 @@
 #include "lab/programs/programwork.h"
 
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "lab/programs/otherlocks.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -20,7 +20,7 @@ ProgramLines linesDuringHold(const ProgramTrace& trace, const ProgramHold& hold)
 
 QSet<QString> programWordingsOf(const ProgramLines& lines)
 {
-    return mapTo<QSet<QString>>(lines, &ProgramLine::wording);
+    return lines | std::views::transform(&ProgramLine::wording) | std::ranges::to<QSet<QString>>();
 }
 
 /// A loop prints the lines that precede its first hold after that hold too.

@@ -63,7 +63,7 @@ bool omitsRenewal(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& 
         return other.position.role == CommandRole::Renewal && other.position.verb == usual.first().verbOn(key);
     };
     return outcome.metStep().readsValue() && !usual.isEmpty() && std::ranges::any_of(outcomes, isRenewal)
-        && !containsBy(outcome.trace.steps.mid(outcome.met), usual.first().shape, &ProgramStep::shape);
+        && !std::ranges::contains(outcome.trace.steps.mid(outcome.met), usual.first().shape, &ProgramStep::shape);
 }
 
 /// A hash usually names a thread, which serves one request at a time.
@@ -157,7 +157,7 @@ bool ScheduleVerdict::worksBetween(const ProgramTrace& trace, SteadyTime from, S
     if (m_exclusion.stopsWork())
         return m_work.appearsIn(trace, from, to);
     return std::ranges::any_of(trace.between(from, to).steps, [&](const ProgramStep& step) {
-        return step.hasWritten() && containsBy(m_exclusion.refusal()->work, step.shape, &ProgramStep::shape);
+        return step.hasWritten() && std::ranges::contains(m_exclusion.refusal()->work, step.shape, &ProgramStep::shape);
     });
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/referee/linearizability.h"
 
-#include "base/projection.h"
 #include "lab/referee/keyhistory.h"
 
 #include <QHash>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -100,7 +100,7 @@ std::vector<LockOperation> LinearizabilityChecker::minimised(std::vector<LockOpe
         });
     else
         std::erase_if(history, isRefused);
-    auto grants = mapTo<std::vector<quint64>>(history, &LockOperation::grant);
+    auto grants = history | std::views::transform(&LockOperation::grant) | std::ranges::to<std::vector<quint64>>();
     std::sort(grants.begin(), grants.end());
     grants.erase(std::unique(grants.begin(), grants.end()), grants.end());
     for (size_t chunk = std::max<size_t>(grants.size() / 2, 1);; chunk = std::max<size_t>(chunk / 2, 1)) {

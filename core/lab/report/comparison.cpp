@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/comparison.h"
 
-#include "base/projection.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
 
@@ -11,6 +10,7 @@
 #include <array>
 #include <cmath>
 #include <numeric>
+#include <ranges>
 
 namespace lockscope {
 
@@ -25,7 +25,8 @@ constexpr std::array studentTable { 12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2
 
 std::vector<double> collect(const std::vector<RunFigures>& runs, double RunFigures::*figure)
 {
-    return mapTo<std::vector<double>>(runs, [&](const RunFigures& run) { return run.*figure; });
+    return runs | std::views::transform([&](const RunFigures& run) { return run.*figure; })
+        | std::ranges::to<std::vector<double>>();
 }
 
 } // namespace

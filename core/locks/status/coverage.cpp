@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/status/coverage.h"
 
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "errors/errortext.h"
@@ -145,7 +144,8 @@ bool Coverage::isComplete() const
 
 bool Coverage::has(BlindSpot::Kind kind) const
 {
-    return (kind == BlindSpot::Kind::NotAssessed && !m_isAssessed) || containsBy(m_spots, kind, &BlindSpot::kind);
+    return (kind == BlindSpot::Kind::NotAssessed && !m_isAssessed)
+        || std::ranges::contains(m_spots, kind, &BlindSpot::kind);
 }
 
 QList<BlindSpot> Coverage::blindSpots() const

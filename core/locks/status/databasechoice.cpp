@@ -13,7 +13,7 @@ namespace {
 /// Higher numbers no server is configured for.
 constexpr int highestDatabase = 1'000'000;
 
-tl::unexpected<Error> wrong()
+std::unexpected<Error> wrong()
 {
     return fail(ErrorKind::Usage,
         QCoreApplication::translate(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/holderselection.h"
 
-#include "base/projection.h"
 #include "base/randomtoken.h"
 #include "families/familyregistry.h"
 #include "families/model/operatortoken.h"
@@ -11,12 +10,13 @@
 #include "operations/model/actanswer.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
 QByteArrayList holderTokens(const std::vector<LockHolder>& holders)
 {
-    return mapTo<QByteArrayList>(holders, &LockHolder::token);
+    return holders | std::views::transform(&LockHolder::token) | std::ranges::to<QByteArrayList>();
 }
 
 bool needsNamedHolders(const LockInspection& lock)

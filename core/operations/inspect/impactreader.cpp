@@ -48,7 +48,7 @@ public:
     {
     }
     void begin(LockInspection seen, bool findsOtherKeys);
-    void fail(const Error& error) { m_handler(tl::unexpected(error)); }
+    void fail(const Error& error) { m_handler(std::unexpected(error)); }
 
 private:
     void askRights(const QByteArray& user);

@@ -200,7 +200,7 @@ void Inspection::readElements(KeyType type)
 void Inspection::conclude()
 {
     if (m_error)
-        return m_handler(tl::unexpected(*m_error));
+        return m_handler(std::unexpected(*m_error));
     m_seen.at = m_clock.now();
     m_seen.keepsIdleTime = m_connection.supportsNoTouch();
     m_seen.ttlErrorMs = qint32(std::chrono::duration_cast<Milliseconds>(m_seen.at - m_startedAt).count());
@@ -499,7 +499,7 @@ void Inspection::answered()
 void Inspection::finish()
 {
     if (m_error)
-        return m_handler(tl::unexpected(*m_error));
+        return m_handler(std::unexpected(*m_error));
 
     // What did not answer is not shown as if it were there.
     m_seen.auxiliary.removeIf(

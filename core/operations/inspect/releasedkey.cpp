@@ -17,7 +17,7 @@ void endWatch(Connection& link, UniqueFunction<void(const Result<bool>&)> handle
             link.close(ErrorKind::ConnectionLost);
             link.open();
         }
-        handler(reply.map([](ReplyView results) { return !results.isArray(); }));
+        handler(reply.transform([](ReplyView results) { return !results.isArray(); }));
     });
 }
 

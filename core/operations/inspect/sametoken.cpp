@@ -11,9 +11,9 @@ constexpr auto pageKeys = "1000";
 /// One script sets and extends all keys of a lock, so their TTLs differ only by the time between our reads.
 constexpr qint64 sameLeaseMs = 1000;
 
-class SameToken : public std::enable_shared_from_this<SameToken> {
+class SameTokenScan : public std::enable_shared_from_this<SameTokenScan> {
 public:
-    SameToken(Connection& connection, const QByteArray& key, const QByteArray& token,
+    SameTokenScan(Connection& connection, const QByteArray& key, const QByteArray& token,
         UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
         : m_connection(connection)
         , m_key(key)
@@ -103,7 +103,7 @@ private:
 void findSameToken(Connection& connection, const QByteArray& key, const QByteArray& token,
     UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
 {
-    std::make_shared<SameToken>(connection, key, token, std::move(handler))->readPage("0");
+    std::make_shared<SameTokenScan>(connection, key, token, std::move(handler))->readPage("0");
 }
 
 } // namespace lockscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/actanswer.h"
 
-#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerfield.h"
 #include "operations/model/operationtext.h"
@@ -141,7 +140,8 @@ bool isHeldWith(const LockInspection& seen, const QByteArray& token)
 {
     if (seen.type == "string" && isRenewedValue(token, seen.token, seen.atMs))
         return true;
-    return (seen.holders.empty() && seen.token == token) || containsBy(seen.holders, token, &LockHolder::token);
+    return (seen.holders.empty() && seen.token == token)
+        || std::ranges::contains(seen.holders, token, &LockHolder::token);
 }
 
 Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)

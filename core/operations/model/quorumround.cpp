@@ -2,17 +2,18 @@
 #include "operations/model/quorumround.h"
 
 #include "base/async/singleshot.h"
-#include "base/projection.h"
 
 #include <QPointer>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
 QStringList nodeNames(const QList<Connection*>& masters)
 {
-    return mapTo<QStringList>(masters, [](const Connection* master) { return master->spec().endpoint().text(); });
+    return masters | std::views::transform([](const Connection* master) { return master->spec().endpoint().text(); })
+        | std::ranges::to<QStringList>();
 }
 
 QuorumRound::QuorumRound(QList<Connection*> masters, Question question, Handler handler, QObject* parent)

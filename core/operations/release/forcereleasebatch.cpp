@@ -27,7 +27,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr qsizetype mostInFlight = 256;
+constexpr qsizetype mostReleasesInFlight = 256;
 
 const char* actionOf(LockAct act)
 {
@@ -208,7 +208,7 @@ void ForceReleaseBatch::readNext()
     if (m_sending)
         return;
     m_sending = true;
-    while (m_read < m_request.targets.size() && m_inFlight < mostInFlight) {
+    while (m_read < m_request.targets.size() && m_inFlight < mostReleasesInFlight) {
         const qsizetype index = m_read++;
         ++m_inFlight;
         const ForceReleaseTarget& target = m_request.targets.at(index);
@@ -268,7 +268,7 @@ void ForceReleaseBatch::record()
         if (!self)
             return;
         if (!ids) {
-            self->m_answer.finish(tl::unexpected(ids.error()));
+            self->m_answer.finish(std::unexpected(ids.error()));
             Q_EMIT self->finished();
             return self->deleteLater();
         }
@@ -285,7 +285,7 @@ void ForceReleaseBatch::sendNext()
     if (m_sending)
         return;
     m_sending = true;
-    while (m_sent < m_request.targets.size() && m_inFlight < mostInFlight) {
+    while (m_sent < m_request.targets.size() && m_inFlight < mostReleasesInFlight) {
         const qsizetype index = m_sent++;
         ++m_inFlight;
         std::optional<Error> why = silenceAt(index);
@@ -300,7 +300,7 @@ void ForceReleaseBatch::sendNext()
             continue;
         }
         m_guards.check(m_request.targets.at(index),
-            [self = QPointer(this), index](tl::expected<ActContinuity, ForceReleaseResult> checked) {
+            [self = QPointer(this), index](std::expected<ActContinuity, ForceReleaseResult> checked) {
                 if (self && checked)
                     self->send(index, *checked);
                 else if (self)

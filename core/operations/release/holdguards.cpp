@@ -407,7 +407,7 @@ void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
     };
     inspect(request, [this, target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
         if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen))
-            handler(tl::unexpected(std::move(*result)));
+            handler(std::unexpected(std::move(*result)));
         else
             handler(continuityOf(target, *seen));
     });

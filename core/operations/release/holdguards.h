@@ -17,7 +17,7 @@ class WriteTracker;
 class HoldGuards final : public QObject {
 public:
     /// If the hold is unchanged, what the action has to verify. Otherwise, the final result of the target.
-    using Handler = UniqueFunction<void(tl::expected<ActContinuity, ForceReleaseResult>)>;
+    using Handler = UniqueFunction<void(std::expected<ActContinuity, ForceReleaseResult>)>;
     /// Sets ReleaseImpact::known.
     using EvidenceSource = std::function<void(ReleaseImpact&)>;
 

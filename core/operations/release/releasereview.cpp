@@ -2,7 +2,6 @@
 #include "operations/release/releasereview.h"
 
 #include "assessment/holdidentity.h"
-#include "base/lookup.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerfield.h"
@@ -279,7 +278,7 @@ void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[ind
 
 bool ReleaseReview::allLooked() const
 {
-    return !containsBy(m_candidates, ReleaseCandidate::Look::Pending, &ReleaseCandidate::look);
+    return !std::ranges::contains(m_candidates, ReleaseCandidate::Look::Pending, &ReleaseCandidate::look);
 }
 
 bool ReleaseReview::finished() const
@@ -397,7 +396,7 @@ void ReleaseReview::showFirst(ReleaseCandidate& candidate)
 void ReleaseReview::setImpact(qsizetype index, const Result<ReleaseImpact>& impact)
 {
     if (!impact)
-        return setLook(index, tl::unexpected(impact.error()));
+        return setLook(index, std::unexpected(impact.error()));
     setLook(index, impact->seen);
     m_candidates[index].impact = *impact;
     focusImpact(m_candidates[index]);

@@ -3,7 +3,6 @@
 
 #include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
@@ -20,6 +19,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace lockscope {
@@ -362,7 +362,7 @@ void ReleaseSelection::noteUnreadHolders(const ReleaseReview& review)
 
 ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const
 {
-    const auto records = mapTo<QList<LockRecord>>(locks, &Selected::lock);
+    const auto records = locks | std::views::transform(&Selected::lock) | std::ranges::to<QList<LockRecord>>();
     ReleaseReview review = m_named.isEmpty() ? ReleaseReview(records, records.size(), m_hasSeveralDatabases)
                                              : ReleaseReview::ofKeys(m_named);
     if (m_includesOtherKeys)

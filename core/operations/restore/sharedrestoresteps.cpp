@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/sharedrestoresteps.h"
 
-#include "base/projection.h"
 #include "operations/execute/announcer.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -48,7 +48,8 @@ void writeRestoreEndings(LockRouter& router, AuditWriter& audit, const QList<Res
 {
     announceRestores(router, endings);
 
-    const auto outcomes = mapTo<QList<AuditOutcome>>(endings, &RestoreEnding::outcome);
+    const auto outcomes
+        = endings | std::views::transform(&RestoreEnding::outcome) | std::ranges::to<QList<AuditOutcome>>();
     audit.appendOutcomes(
         outcomes, [count = outcomes.size(), handler = std::move(handler)](const Status& written) mutable {
             handler(QList<Status>(count, written));

@@ -3,13 +3,13 @@
 
 #include "assessment/search/querymatcher.h"
 #include "assessment/search/storednames.h"
-#include "base/projection.h"
 #include "recording/search/recordedstory.h"
 #include "watch/discovery/keytemplate.h"
 
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -37,8 +37,9 @@ MatchedHistory matchedHistory(Recording& recording, const LockQuery& query, Hist
     };
     MatchedHistory found { historyOf(recording, selection) };
     LockHistory& history = found.history;
-    auto byKey = mapTo<std::vector<LockMatch>>(
-        history.locks, [&](const RecordedName& name) { return matchOf(query, name.database, name.key, {}); });
+    auto byKey = history.locks
+        | std::views::transform([&](const RecordedName& name) { return matchOf(query, name.database, name.key, {}); })
+        | std::ranges::to<std::vector<LockMatch>>();
     const auto matchOfHold = [&](const HeldInterval& held) {
         const LockMatch& match = byKey[held.lock];
         return match.fit == NameFit::Words

@@ -91,7 +91,7 @@ private:
     [[nodiscard]] Result<KubeRoute> toPod(const KubePod& pod) const;
     [[nodiscard]] Result<KubeRoute> toService(const KubeService& service) const;
     [[nodiscard]] Result<KubeRoute> toTarget() const;
-    [[nodiscard]] tl::unexpected<Error> noPod(const QString& what) const;
+    [[nodiscard]] std::unexpected<Error> noPod(const QString& what) const;
 
     const KubeInventory& m_inventory;
     const KubeTarget& m_target;
@@ -121,7 +121,7 @@ bool KubeRouter::isAddressOf(const KubePod& pod) const
     });
 }
 
-tl::unexpected<Error> KubeRouter::noPod(const QString& what) const
+std::unexpected<Error> KubeRouter::noPod(const QString& what) const
 {
     return fail(
         ErrorKind::Connect, RedisText::tr("no running pod matches %1 in the namespace %2").arg(what, m_target.space));
@@ -173,7 +173,9 @@ Result<KubeRoute> KubeRouter::toPod(const KubePod& pod) const
 {
     if (m_port != 0)
         return KubeRoute { pod.name, m_port };
-    return defaultPort(pod.ports).map([&pod](const KubePort& port) { return KubeRoute { pod.name, port.number }; });
+    return defaultPort(pod.ports).transform([&pod](const KubePort& port) {
+        return KubeRoute { pod.name, port.number };
+    });
 }
 
 Result<KubeRoute> KubeRouter::toService(const KubeService& service) const
@@ -225,7 +227,7 @@ Result<KubeRoute> KubeRouter::route() const
     static const QRegularExpression plainHost(QStringLiteral("\\A[a-z0-9][-a-z0-9._]*\\z|\\A[0-9a-f:.]+\\z"));
     if (!plainHost.match(m_host).hasMatch())
         return fail(ErrorKind::Kube, RedisText::tr("the host name contains an invalid character"));
-    return targetPod().map([this](const KubePod* pod) { return KubeRoute { pod->name, m_port, true }; });
+    return targetPod().transform([this](const KubePod* pod) { return KubeRoute { pod->name, m_port, true }; });
 }
 
 } // namespace

@@ -56,7 +56,8 @@ public:
     }
     [[nodiscard]] bool linkReauthenticate(const Command& auth) override
     {
-        q->send(auth, [this](const Result<ReplyView>& reply) { link.reauthenticated(reply.map([](ReplyView) {})); });
+        q->send(
+            auth, [this](const Result<ReplyView>& reply) { link.reauthenticated(reply.transform([](ReplyView) {})); });
         return true;
     }
 

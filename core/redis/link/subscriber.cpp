@@ -15,7 +15,7 @@ namespace lockscope {
 namespace {
 /// A proxy that knows no subscriptions closes the connection at each of them; a cut that comes by chance does not come
 /// three times at the same place.
-constexpr int mostCuts = 3;
+constexpr int mostSubscriptionCuts = 3;
 /// The server runs the commands of one read without serving other clients in between. These sizes, in bytes, arrive in
 /// one read: a TCP segment, and a TLS record or a write to a Unix socket.
 constexpr qint64 atomicTcpWrite = 1200;
@@ -308,7 +308,7 @@ void Subscriber::Private::linkLost(const Error& error)
     const bool isCut
         = error.kind == ErrorKind::ConnectionLost && !awaitedCommand().isEmpty() && error.command == awaitedCommand();
     end(ErrorKind::ConnectionLost, error);
-    if (!isCut || ++cuts < mostCuts) {
+    if (!isCut || ++cuts < mostSubscriptionCuts) {
         Q_EMIT q->lost(error);
         return;
     }

@@ -16,7 +16,7 @@ namespace lockscope {
 
 namespace {
 
-struct AnswerWords {
+struct AnswerReportWords {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Search)
 };
 
@@ -30,16 +30,16 @@ QString searchedPlacesText(const QueryAnswer& answer)
     for (const qint32 database : answer.scannedDatabases)
         databases += QString::number(database);
     QStringList sentences { answer.query.mayBeName()
-            ? AnswerWords::tr("Searched: the held and observed locks, with their job names and fields.")
-            : AnswerWords::tr("Searched: the held and observed locks.") };
+            ? AnswerReportWords::tr("Searched: the held and observed locks, with their job names and fields.")
+            : AnswerReportWords::tr("Searched: the held and observed locks.") };
     if (!databases.isEmpty())
-        sentences
-            += AnswerWords::tr("Also the key names and waiters' channels (databases: %1).").arg(databases.join(u", "));
+        sentences += AnswerReportWords::tr("Also the key names and waiters' channels (databases: %1).")
+                         .arg(databases.join(u", "));
     if (answer.query.mayBeName())
-        sentences += AnswerWords::tr("Job queues were only sampled.");
+        sentences += AnswerReportWords::tr("Job queues were only sampled.");
     sentences += answer.recordedSinceMs > 0
-        ? AnswerWords::tr("Also the recording since %1.").arg(wallTimeText(answer.recordedSinceMs))
-        : AnswerWords::tr("There is no recording of earlier holds.");
+        ? AnswerReportWords::tr("Also the recording since %1.").arg(wallTimeText(answer.recordedSinceMs))
+        : AnswerReportWords::tr("There is no recording of earlier holds.");
     return sentences.join(u' ');
 }
 
@@ -49,7 +49,7 @@ QString noMatchText(const QueryAnswer& answer, const ProblemReport& report)
 {
     if (answer.matchedAs != MatchedAs::Nothing || !report.problems.empty())
         return {};
-    return AnswerWords::tr("No lock was seen that matches \"%1\" (%2 observed).")
+    return AnswerReportWords::tr("No lock was seen that matches \"%1\" (%2 observed).")
         .arg(displayText(answer.query.text()), evidenceAgeText(report.duration));
 }
 
@@ -60,7 +60,7 @@ QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, 
     // The report itself names a key or the groups of a pattern, unless they were not in use.
     if (answer.matchedAs != MatchedAs::Name && !report.groups.isEmpty())
         return {};
-    QStringList lines { AnswerWords::tr("Keys that match \"%1\":").arg(displayText(answer.query.text())) };
+    QStringList lines { AnswerReportWords::tr("Keys that match \"%1\":").arg(displayText(answer.query.text())) };
     for (const QStringList matches = matchLines(
              answer.matches, report.databases, isFull ? QueryMatcher::mostMatches : mostBriefMatches, report.takenAtMs);
          const QString& line : matches)
@@ -72,13 +72,15 @@ QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, 
         answer.matches, [&report](const LockMatch& match) { return !report.databases.contains(match.database); });
     const bool areOthersNamed = std::ranges::any_of(report.coverage.blindSpots(), isOtherDatabasesSpot);
     if (elsewhere != answer.matches.end() && !report.databases.isEmpty() && !areOthersNamed)
-        lines
-            += AnswerWords::tr("Database %1 was not diagnosed. To include it, add --db all.").arg(elsewhere->database);
+        lines += AnswerReportWords::tr("Database %1 was not diagnosed. To include it, add --db all.")
+                     .arg(elsewhere->database);
     if (report.groups.isEmpty() && answer.matches.value(0).exists && !answer.matches.value(0).isLock
         && answer.matchedAs == MatchedAs::Name && elsewhere != answer.matches.begin())
-        lines += AnswerWords::tr("None of these keys was recognized as a lock. To treat one as a lock, pass its key.");
+        lines += AnswerReportWords::tr(
+            "None of these keys was recognized as a lock. To treat one as a lock, pass its key.");
     if (answer.matchedAs == MatchedAs::Key && answer.query.mayBeName() && !answer.matches.value(0).isLock)
-        lines += AnswerWords::tr("The argument was taken as an exact key. To search for it as a name, use --name.");
+        lines
+            += AnswerReportWords::tr("The argument was taken as an exact key. To search for it as a name, use --name.");
     return lines;
 }
 
@@ -100,7 +102,7 @@ QStringList answerStoryLines(const QueryAnswer& answer, const ProblemReport& rep
 
 QString unrelatedHeading(const QueryAnswer& answer)
 {
-    return AnswerWords::tr("Not related to \"%1\" (run diagnose without an argument for details):")
+    return AnswerReportWords::tr("Not related to \"%1\" (run diagnose without an argument for details):")
         .arg(displayText(answer.query.text()));
 }
 
@@ -121,11 +123,11 @@ QStringList unrelatedLines(const QueryAnswer& answer, bool isFull)
     const QList<GroupSummary> leads = leadsOf(other, isFull ? QueryMatcher::mostMatches : mostShownLeads);
     for (const GroupSummary& lead : leads) {
         const LeadText text = leadText(lead, other);
-        lines += QStringLiteral("%1  %2  %3").arg(AnswerWords::tr("Unverified"), text.subject, text.facts);
+        lines += QStringLiteral("%1  %2  %3").arg(AnswerReportWords::tr("Unverified"), text.subject, text.facts);
     }
     omitted += countResults(other).unverified - leads.size();
     if (omitted > 0)
-        lines += AnswerWords::tr("and %1 more").arg(omitted);
+        lines += AnswerReportWords::tr("and %1 more").arg(omitted);
     return lines;
 }
 

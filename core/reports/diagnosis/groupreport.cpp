@@ -5,13 +5,14 @@
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
 #include "reports/facts/holdsteptext.h"
 
 #include <QCoreApplication>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -101,7 +102,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
         json.fieldOrNull("name", group.result == GroupResult::Unverified ? group.lead.name : QString());
-        json.array("keys", mapTo<QStringList>(group.keys, utf8OrDisplayText));
+        json.array("keys", group.keys | std::views::transform(utf8OrDisplayText) | std::ranges::to<QStringList>());
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
         json.field("semaphore", group.isSemaphore);

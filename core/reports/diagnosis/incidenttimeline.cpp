@@ -3,7 +3,6 @@
 
 #include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/ownerhints.h"
@@ -16,6 +15,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -147,7 +147,8 @@ void addActionEvents(IncidentEvents& events, const RecordedIncident& incident, c
 /// One event for each kind of ending. A force-release that is among the actions has its event already.
 void addHoldEndEvents(IncidentEvents& events, const RecordedIncident& incident, bool namesClients)
 {
-    const auto actedOn = mapTo<QSet<QByteArray>>(incident.actions, &AuditEntry::key);
+    const auto actedOn
+        = incident.actions | std::views::transform(&AuditEntry::key) | std::ranges::to<QSet<QByteArray>>();
 
     QMap<QString, QList<const IncidentHold*>> byEnding;
     for (const IncidentHold& hold : incident.holds) {

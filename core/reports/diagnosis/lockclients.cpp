@@ -5,7 +5,6 @@
 #include "assessment/advice/contentiontext.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/holdperiod.h"
@@ -17,6 +16,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 namespace lockscope {
 
@@ -262,7 +262,8 @@ QString oldClientsNote(qint64 untilMs, qint64 nowMs, bool wasJustDiagnosed)
 
 ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer)
 {
-    const auto allHeldMs = sumBy<qint64>(figures.byLane, &LaneFigures::heldMs);
+    const auto allHeldMs
+        = std::ranges::fold_left(figures.byLane | std::views::transform(&LaneFigures::heldMs), qint64(0), std::plus());
 
     // A host or a node ID alone is worth a row only if it tells holders apart.
     const bool hasSeveralPlaces = chart.clients.size() > 1;

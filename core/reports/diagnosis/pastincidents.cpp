@@ -6,7 +6,6 @@
 #include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/lookup.h"
-#include "base/projection.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
 #include "problems/incidentstate.h"
@@ -17,6 +16,8 @@
 #include "reports/tracejson.h"
 
 #include <QCoreApplication>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -117,7 +118,7 @@ void writePastHolder(JsonWriter& json, const IncidentHold& hold)
 
 void writePastLocks(JsonWriter& json, const RecordedIncident& incident)
 {
-    json.array("keys", mapTo<QStringList>(incident.keys, utf8OrDisplayText));
+    json.array("keys", incident.keys | std::views::transform(utf8OrDisplayText) | std::ranges::to<QStringList>());
     json.field("key_count", incident.keyCount);
     json.field("db", incident.database);
     json.objects("locks", incident.holds.mid(0, RecordedIncident::mostNamed), [&](const IncidentHold& hold) {

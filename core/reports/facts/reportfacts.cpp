@@ -3,11 +3,11 @@
 
 #include "assessment/results/groupresults.h"
 #include "assessment/search/queryanswer.h"
-#include "base/projection.h"
 #include "families/heuristics/plainfamily.h"
 #include "locks/changes/lockmirror.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -149,7 +149,8 @@ QList<FactSheet> factSheetsOf(const QList<FactSubject>& subjects, const ProblemR
     const KeyJournal* journal)
 {
     const FactSources common { .now = { report.takenAt, report.takenAtMs }, .trace = trace, .journal = journal };
-    return mapTo<QList<FactSheet>>(subjects, [&](const FactSubject& subject) { return factSheetOf(subject, common); });
+    return subjects | std::views::transform([&](const FactSubject& subject) { return factSheetOf(subject, common); })
+        | std::ranges::to<QList<FactSheet>>();
 }
 
 } // namespace lockscope

@@ -2,7 +2,6 @@
 #include "trace/analysis/traceanalysis.h"
 
 #include "assessment/ledger/secrettokenid.h"
-#include "base/lookup.h"
 #include "families/model/bytetests.h"
 #include "families/publictoken.h"
 #include "trace/analysis/blockedholders.h"
@@ -273,7 +272,7 @@ bool mayHavePatternWaiters(const TracedLocks& locks)
         if (!release || family.waiters(lock.key).kind != WaiterSource::Kind::None)
             return false;
         if (!release->isSharedForm)
-            return containsBy(release->wakeUps, WakeUp::Kind::Publish, &WakeUp::kind);
+            return std::ranges::contains(release->wakeUps, WakeUp::Kind::Publish, &WakeUp::kind);
         if (!sleepers.contains(&node))
             sleepers[&node] = databasesWithSleepers(node);
         // No library that sleeps on a channel stores a number in a string.

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/activitysnapshot.h"
 
-#include "base/projection.h"
 #include "trace/commands/holdexcerpts.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
+#include <ranges>
 
 namespace lockscope {
 
@@ -21,8 +22,10 @@ qint64 commandsOfAccess(const CountedAccess& row)
 
 qint64 commandsOfKey(const KeyCommands* commands)
 {
-    return sumBy<qint64>(
-        commands ? std::span(commands->accesses.rows()) : std::span<const CountedAccess>(), commandsOfAccess);
+    if (!commands)
+        return 0;
+    const auto counts = commands->accesses.rows() | std::views::transform(commandsOfAccess);
+    return std::ranges::fold_left(counts, qint64(0), std::plus());
 }
 
 /// Turns the compact forms of one server into the values of a report.

@@ -13,7 +13,7 @@ namespace lockscope {
 namespace {
 
 /// A report is read for each refresh of a card, so it searches only this many keys for the usual hold.
-constexpr qsizetype mostSimilarKeys = 200;
+constexpr qsizetype mostExaminedKeys = 200;
 
 const TracedLock* tracedLockOfExcerpt(const ExcerptSources& sources)
 {
@@ -153,7 +153,7 @@ std::vector<const HoldRecorder*> recordersOfSimilarKeys(const ExcerptSources& so
         if (lock.releases == 0 || lock.database != sources.database || lock.key == sources.key
             || !lock.key.startsWith(prefix))
             continue;
-        if (++examined > mostSimilarKeys)
+        if (++examined > mostExaminedKeys)
             break;
         if (groupPatternOf(lock.key) == group)
             ids += traceKeyId(lock.database, traceView(lock.key));

@@ -7,7 +7,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr size_t mostWatchedKeys = 16;
+constexpr size_t mostKeysWatchedByPeer = 16;
 
 void readClientCommand(const MonitorLine& line, TracePeer& peer)
 {
@@ -30,7 +30,7 @@ void applyWatch(LockEffect& effect)
     using enum LockEffect::Kind;
     const TracePeer& peer = *effect.peer();
     const bool isWatched = std::ranges::find(peer.watchedKeys, effect.keyId) != peer.watchedKeys.end()
-        || (peer.isAnonymous && !peer.watchedKeys.empty()) || peer.watchedKeys.size() == mostWatchedKeys;
+        || (peer.isAnonymous && !peer.watchedKeys.empty()) || peer.watchedKeys.size() == mostKeysWatchedByPeer;
     if (!peer.isInTransaction || !isWatched || effect.isOnMember)
         return;
     if (effect.kind == Delete) {
@@ -137,7 +137,7 @@ bool EffectReader::readCommand(const MonitorLine& line, const PeerRef& peer)
         return true;
     case Watch:
         for (const std::string_view key : line.arguments) {
-            if (peer->watchedKeys.size() < mostWatchedKeys)
+            if (peer->watchedKeys.size() < mostKeysWatchedByPeer)
                 peer->watchedKeys.push_back(traceKeyId(line.database, key));
         }
         return true;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/sums/contentionsums.h"
 
-#include "base/projection.h"
 #include "locks/evidence/tracerequest.h"
 #include "trace/sums/keytally.h"
 
@@ -9,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <tuple>
 
 namespace lockscope {
@@ -215,7 +215,8 @@ QList<ContentionSums::Place> ContentionSums::rankedPlaces() const
         ranks.emplace_back(-entry->weight().first, -entry->weight().second, entry.key());
     std::sort(ranks.begin(), ranks.end());
 
-    return mapTo<QList<Place>>(ranks, [](const auto& rank) { return std::get<Place>(rank); });
+    return ranks | std::views::transform([](const auto& rank) { return std::get<Place>(rank); })
+        | std::ranges::to<QList<Place>>();
 }
 
 /// Only the groups that matter most keep their keys and connections, in half of the room.

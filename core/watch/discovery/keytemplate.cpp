@@ -22,20 +22,20 @@ constexpr qsizetype shortestLetters = 20;
 
 bool isHigh(char c) { return uchar(c) >= 0x80; }
 bool isControl(char c) { return uchar(c) < 0x20 || c == 0x7f; }
-bool isWordByte(char c) { return isLetter(c) || isDigit(c) || isHigh(c) || isControl(c); }
+bool isKeyWordByte(char c) { return isLetter(c) || isDigit(c) || isHigh(c) || isControl(c); }
 
 } // namespace
 
 bool isUuidAt(QByteArrayView text, qsizetype at)
 {
-    if (text.size() - at < uuidLength || (at > 0 && isWordByte(text[at - 1])))
+    if (text.size() - at < uuidLength || (at > 0 && isKeyWordByte(text[at - 1])))
         return false;
     for (qsizetype i = 0; i < uuidLength; ++i) {
         const bool dash = i == 8 || i == 13 || i == 18 || i == 23;
         if (dash ? text[at + i] != '-' : !isHexDigit(text[at + i]))
             return false;
     }
-    return at + uuidLength == text.size() || !isWordByte(text[at + uuidLength]);
+    return at + uuidLength == text.size() || !isKeyWordByte(text[at + uuidLength]);
 }
 
 bool isIdentifier(QByteArrayView word, bool isText)
@@ -98,14 +98,14 @@ QByteArray segmentGlob(QByteArrayView segment, bool isText)
             at += uuidLength;
             continue;
         }
-        if (!isWordByte(segment[at])) {
+        if (!isKeyWordByte(segment[at])) {
             if (segment[at] != '=' || !glob.endsInStar()) // the padding of base64
                 glob.add(segment[at]);
             ++at;
             continue;
         }
         const qsizetype start = at;
-        while (at < segment.size() && isWordByte(segment[at]))
+        while (at < segment.size() && isKeyWordByte(segment[at]))
             ++at;
         const QByteArrayView word = segment.sliced(start, at - start);
         if (isIdentifier(word, isText)) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/usedlockkeys.h"
 
-#include "base/projection.h"
 #include "locks/evidence/tracereport.h"
 
 #include <QJsonValue>
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -60,7 +60,8 @@ QStringList UsedLockKeys::stored() const
     QList<quint64> digests = m_order.keys();
     std::ranges::sort(digests, {}, [this](quint64 digest) { return m_order.value(digest); });
 
-    return mapTo<QStringList>(digests, [](quint64 digest) { return QString::number(digest, 16); });
+    return digests | std::views::transform([](quint64 digest) { return QString::number(digest, 16); })
+        | std::ranges::to<QStringList>();
 }
 
 void UsedLockKeys::addStored(const QJsonArray& digests)

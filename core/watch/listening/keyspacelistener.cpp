@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/keyspacelistener.h"
 
-#include "base/projection.h"
-
 #include <QTimer>
+
+#include <ranges>
 
 namespace lockscope {
 
@@ -17,14 +17,15 @@ QList<QByteArray> KeyspaceListener::patterns(const QByteArray& prefix) const
 {
     if (m_globs.isEmpty() || m_globs.size() > maximumPatterns)
         return { prefix + '*' };
-    return mapTo<QList<QByteArray>>(m_globs, [&](const QByteArray& glob) -> QByteArray { return prefix + glob; });
+    return m_globs | std::views::transform([&](const QByteArray& glob) -> QByteArray { return prefix + glob; })
+        | std::ranges::to<QList<QByteArray>>();
 }
 
 QList<QByteArray> KeyspaceListener::exactChannels() const
 {
-    return mapTo<QList<QByteArray>>(lockVerbs(), [&](const QByteArray& verb) -> QByteArray {
-        return "__keyevent@" + QByteArray::number(m_database) + "__:" + verb;
-    });
+    const QByteArray prefix = "__keyevent@" + QByteArray::number(m_database) + "__:";
+    const auto channelOf = [&prefix](const QByteArray& verb) -> QByteArray { return prefix + verb; };
+    return lockVerbs() | std::views::transform(channelOf) | std::ranges::to<QList<QByteArray>>();
 }
 
 void KeyspaceListener::open(EventChannels channels, bool others)

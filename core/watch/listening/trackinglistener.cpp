@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/trackinglistener.h"
 
-#include "base/projection.h"
 #include "base/text/globpattern.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace lockscope {
 
@@ -35,7 +35,7 @@ QList<QByteArray> reduced(QList<QByteArray> prefixes)
 
 QList<QByteArray> trackingPrefixes(const QList<QByteArray>& globs)
 {
-    auto heads = mapTo<QList<QByteArray>>(globs, globLiteralHead);
+    auto heads = globs | std::views::transform(globLiteralHead) | std::ranges::to<QList<QByteArray>>();
     QList<QByteArray> prefixes = reduced(std::move(heads));
     while (prefixes.size() > maximumPrefixes) {
         // The two neighbours that have most in common become one.

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/scansplit.h"
 
-#include "base/projection.h"
 #include "redis/topology/topologymap.h"
 
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <functional>
+#include <ranges>
 
 // A sequential scan costs one round trip per page. Redis and Valkey visit buckets in the order of the bit-reversed
 // cursor, and a key's place in that order does not change when the table is resized. The cursors 0 to 15 therefore
@@ -199,7 +200,7 @@ bool ScanSplit::takeReply(size_t range, QByteArrayView cursor, std::vector<QByte
         return false;
     if (--m_unfinished > 0)
         return true;
-    const auto total = sumBy<quint64>(m_ranges, &Range::keys);
+    const auto total = std::ranges::fold_left(m_ranges | std::views::transform(&Range::keys), quint64(0), std::plus());
     return isPlausibleKeyCount(total, double(m_keysExpected));
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/endedfields.h"
 
-#include "base/lookup.h"
 #include "locks/lockage.h"
 #include "watch/state/fieldowners.h"
 #include "watch/state/lockdeadlines.h"
@@ -40,7 +39,7 @@ std::vector<EndedField> endedFieldsOf(const LockStore::Slot& slot, const LockRea
 
     std::vector<EndedField> ended;
     for (const LockHolder& field : *record.extras->holders) {
-        if (field.ttlMs < 0 || containsBy(now.holders, field.token, &LockHolder::token))
+        if (field.ttlMs < 0 || std::ranges::contains(now.holders, field.token, &LockHolder::token))
             continue;
 
         const SteadyTime deadline = slot.verifiedAt + Milliseconds(std::min(field.ttlMs, maximumTtlMs));
@@ -57,8 +56,9 @@ std::vector<EndedField> endedFieldsOf(const LockStore::Slot& slot, const LockRea
 bool endsBesideOtherFields(const LockStore::Slot& slot, const LockReading& now, SteadyTime readAt)
 {
     const auto isOwn = [&slot](const EndedField& field) { return field.hold.token == slot.record().token; };
-    const auto remains
-        = [&now](const LockHolder& field) { return containsBy(now.holders, field.token, &LockHolder::token); };
+    const auto remains = [&now](const LockHolder& field) {
+        return std::ranges::contains(now.holders, field.token, &LockHolder::token);
+    };
     return std::ranges::any_of(endedFieldsOf(slot, now, readAt), isOwn)
         && std::ranges::any_of(listedHolders(slot.record()), remains);
 }

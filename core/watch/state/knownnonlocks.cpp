@@ -28,7 +28,7 @@ Milliseconds roundOf(size_t keys, Milliseconds shortest)
     return std::max(shortest, Milliseconds(qint64(double(keys) / keysPerSecond * 1000)));
 }
 
-quint64 hashOf(QByteArrayView key) { return qHash(key, 0); }
+quint64 nonLockHashOf(QByteArrayView key) { return qHash(key, 0); }
 
 /// While polling, keys are read again at this rate, unless a round would then take longer than `longestRound`. A read
 /// takes three commands for a string and up to nine for a structure, and some providers bill each command.
@@ -91,12 +91,12 @@ void KnownNonLocks::setHeard(bool heard)
 
 void KnownNonLocks::add(QByteArrayView key, LockProspect prospect)
 {
-    const quint64 hash = hashOf(key);
+    const quint64 hash = nonLockHashOf(key);
     if (m_keys.size() < mostKeys || m_keys.contains(hash))
         m_keys.insert(hash, { m_heard ? LockProspect::Unlikely : prospect });
 }
 
-bool KnownNonLocks::take(QByteArrayView key) { return !m_keys.isEmpty() && m_keys.remove(hashOf(key)); }
+bool KnownNonLocks::take(QByteArrayView key) { return !m_keys.isEmpty() && m_keys.remove(nonLockHashOf(key)); }
 
 void KnownNonLocks::clear() { m_keys = {}; }
 
@@ -117,7 +117,7 @@ void KnownNonLocks::noteScanned(QByteArrayView key)
 {
     if (m_heard || m_keys.isEmpty())
         return;
-    const auto entry = m_keys.find(hashOf(key));
+    const auto entry = m_keys.find(nonLockHashOf(key));
     if (entry == m_keys.end())
         return;
     entry->isPresent = true;
@@ -144,7 +144,7 @@ void KnownNonLocks::endPass()
 
 bool KnownNonLocks::isAtRest(QByteArrayView key) const
 {
-    const auto entry = m_keys.constFind(hashOf(key));
+    const auto entry = m_keys.constFind(nonLockHashOf(key));
     if (entry == m_keys.cend())
         return false;
     return m_heard ? !m_turns[size_t(entry->prospect)].includes(entry.key()) : !entry->isDue;
@@ -152,7 +152,7 @@ bool KnownNonLocks::isAtRest(QByteArrayView key) const
 
 bool KnownNonLocks::mayHaveChangedUnseen(QByteArrayView key) const
 {
-    return !m_heard && !m_keys.isEmpty() && m_keys.value(hashOf(key)).wasLeftOut;
+    return !m_heard && !m_keys.isEmpty() && m_keys.value(nonLockHashOf(key)).wasLeftOut;
 }
 
 Milliseconds KnownNonLocks::restOfLocks(size_t locks) { return roundOf(locks, lockRound); }

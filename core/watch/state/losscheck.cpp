@@ -3,10 +3,10 @@
 
 #include "assessment/holdidentity.h"
 #include "base/async/singleshot.h"
-#include "base/projection.h"
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <span>
 
 namespace lockscope {
@@ -174,7 +174,8 @@ void LossCheck::releaseAll()
     if (m_deferred.isEmpty())
         return;
     const QHash<HashedKey, Deferred> all = std::exchange(m_deferred, {});
-    auto order = mapTo<std::vector<const Deferred*>>(all, [](const Deferred& deferred) { return &deferred; });
+    auto order = all | std::views::transform([](const Deferred& deferred) { return &deferred; })
+        | std::ranges::to<std::vector<const Deferred*>>();
     std::ranges::sort(order, {}, [](const Deferred* deferred) { return deferred->reading.receivedAt; });
     for (size_t first = 0; first < order.size(); first += LockStore::mostPrefetchedKeys) {
         const auto batch

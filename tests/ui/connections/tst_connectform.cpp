@@ -58,7 +58,7 @@ void ConnectFormTest::init()
         DeploymentOptions options;
         options.specs = choice.masters();
         options.auditFile = m_cli->auditFile();
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     m_window = std::make_unique<ShellWindow>(

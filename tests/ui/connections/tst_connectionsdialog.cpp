@@ -550,7 +550,7 @@ static DeploymentFactory liveFactory()
         options.specs = QList<ConnectionSpec> { choice.spec } + choice.furtherMasters;
         options.readOnly = choice.readOnly;
         options.environment = choice.environment;
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
 }

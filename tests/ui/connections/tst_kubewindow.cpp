@@ -62,7 +62,7 @@ void KubeWindowTest::init()
         options.specs = choice.masters();
         options.environment = choice.environment;
         options.timeout = options.watch.commandTimeout = defaultKubeTimeout;
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     m_host = std::make_unique<TabInShell>(factory, *m_settings);

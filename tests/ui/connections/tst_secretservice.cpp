@@ -288,7 +288,7 @@ void SecretServiceTest::lockedIsSaid()
     const QString id = newConnectionId();
     VERIFY_RESULT(writeInto(store, id, secretWord));
     m_service->startLocked();
-    for (const Status& status : { readFrom(store, id).map([](const Secret&) {}), removeFrom(store, id),
+    for (const Status& status : { readFrom(store, id).transform([](const Secret&) {}), removeFrom(store, id),
              writeInto(store, id, otherWord), writeInto(store, newConnectionId(), otherWord) }) {
         QVERIFY(!status);
         QVERIFY2(status.error().detail.startsWith(QStringLiteral("the keychain is locked")),
@@ -312,7 +312,7 @@ void SecretServiceTest::absentIsSaid()
     m_service->stopService();
     const QString absent = QStringLiteral("no keychain (Secret Service) is running");
     KeychainSecretStore store;
-    for (const Status& status : { readFrom(store, QStringLiteral("x")).map([](const Secret&) {}),
+    for (const Status& status : { readFrom(store, QStringLiteral("x")).transform([](const Secret&) {}),
              writeInto(store, QStringLiteral("x"), secretWord), removeFrom(store, QStringLiteral("x")) }) {
         QVERIFY(!status);
         QCOMPARE(status.error().kind, ErrorKind::NotSupported);
@@ -334,7 +334,7 @@ void SecretServiceTest::absentIsSaid()
         { [](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
              DeploymentOptions options;
              options.specs = { choice.spec };
-             return LiveDeployment::create(options).map(
+             return LiveDeployment::create(options).transform(
                  [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
          },
             settings, file, store, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) } });

@@ -79,7 +79,7 @@ struct FrontEndsTest::LiveWindow {
                 DeploymentOptions options;
                 options.specs = { choice.spec };
                 options.auditFile = cli.auditFile();
-                return LiveDeployment::create(options).map(
+                return LiveDeployment::create(options).transform(
                     [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
             },
             settings)

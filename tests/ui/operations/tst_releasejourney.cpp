@@ -89,7 +89,7 @@ void ReleaseJourneyTest::init()
         options.specs = { choice.spec };
         options.auditFile = m_cli->auditFile();
         options.watch.listen = m_listen;
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     DeploymentTab::Options options;

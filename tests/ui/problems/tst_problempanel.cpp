@@ -682,7 +682,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
             options.auditFile = m_server->cli.auditFile();
             options.hasWindow = true;
             WatchSession::configure(options.watch);
-            return LiveDeployment::create(options).map(
+            return LiveDeployment::create(options).transform(
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
         },
         settings);

@@ -146,7 +146,7 @@ private:
         options.auditFile = auditFile();
         options.hasWindow = true;
         WatchSession::configure(options.watch);
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     }
 };

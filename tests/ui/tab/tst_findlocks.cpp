@@ -217,7 +217,7 @@ void FindLocksTest::nothingFoundSaysWhatToTry()
 
 void FindLocksTest::anErrorIsShownAndCanBeTriedAgain()
 {
-    m_fixture->fake->setDiscovery(tl::unexpected<Error>(makeError(ErrorKind::Permission, QStringLiteral("no SCAN"))));
+    m_fixture->fake->setDiscovery(std::unexpected<Error>(makeError(ErrorKind::Permission, QStringLiteral("no SCAN"))));
     QVERIFY(open());
     QTRY_VERIFY2(visibleText(*m_dialog).contains(QStringLiteral("no SCAN")), qPrintable(visibleText(*m_dialog)));
     m_fixture->fake->setDiscovery(someReport());

@@ -64,7 +64,7 @@ void LeavingTest::init()
         wanted.auditFile = file;
         wanted.hasWindow = true;
         wanted.timeout = 60s; // the answer comes, and no timeout instead of it
-        return LiveDeployment::create(wanted).map(
+        return LiveDeployment::create(wanted).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     m_host = std::make_unique<TabInShell>(factory, m_settings, options);

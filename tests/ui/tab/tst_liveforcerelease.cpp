@@ -38,7 +38,7 @@ void LiveForceReleaseTest::filterSortSelectRelease()
         DeploymentOptions options;
         options.specs = { choice.spec };
         options.auditFile = folder.filePath(QStringLiteral("audit.db"));
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     TabInShell host(factory, settings, {});
@@ -98,7 +98,7 @@ static auto watchingFactory(const CliFixture& cli)
         options.specs = { choice.spec };
         options.auditFile = cli.path(QStringLiteral("window.sqlite"));
         WatchSession::configure(options.watch);
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
 }

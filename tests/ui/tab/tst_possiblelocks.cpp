@@ -60,7 +60,7 @@ void PossibleLocksTest::aFoldedSectionShowsThemAndAMarkListsOne()
         DeploymentOptions options;
         options.specs = { choice.spec };
         options.auditFile = folder.filePath(QStringLiteral("audit.db"));
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     TabInShell host(factory, settings, {});

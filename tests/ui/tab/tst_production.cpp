@@ -302,7 +302,7 @@ void ProductionTest::aForceReleaseIsPutBackFromTheNotice()
         options.specs = { choice.spec };
         options.environment = choice.environment;
         options.auditFile = audit;
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     TabInShell host(factory, settings, { false, true, 0, audit });

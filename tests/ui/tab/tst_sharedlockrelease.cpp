@@ -124,7 +124,7 @@ void SharedLockReleaseTest::releaseFromWindow(const QByteArray& token)
         DeploymentOptions options;
         options.specs = { choice.spec };
         options.auditFile = m_cli->auditFile();
-        return LiveDeployment::create(options).map(
+        return LiveDeployment::create(options).transform(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
     TabInShell host(factory, settings, {});

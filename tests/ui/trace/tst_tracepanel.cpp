@@ -57,7 +57,7 @@ struct TracedWindow {
                   DeploymentOptions options;
                   options.specs = { choice.spec };
                   options.auditFile = fixture.cli.auditFile();
-                  return LiveDeployment::create(options).map(
+                  return LiveDeployment::create(options).transform(
                       [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
               },
               settings, { false, false, 0, fixture.cli.auditFile() })
