@@ -55,6 +55,12 @@ LockPlace currentPlaceOf(const LockPlace& place, const QByteArray& key)
     return place.second.isEmpty() ? LockPlace() : LockPlace(place.first, groupPatternOf(key));
 }
 
+void addRhythmSeconds(ActivityRhythm& rhythm, qint64 acquisitions, qint64 seconds, qint64 endMs)
+{
+    for (qint64 ago = seconds - 1; ago >= 0; --ago)
+        rhythm.add(acquisitions > 0, endMs - ago * 1000);
+}
+
 } // namespace
 
 QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& reading) const
@@ -154,12 +160,6 @@ void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
         added.append(LockPlace());
     for (const LockPlace& place : std::as_const(added))
         m_groups.push_back({ .place = place });
-}
-
-static void addRhythmSeconds(ActivityRhythm& rhythm, qint64 acquisitions, qint64 seconds, qint64 endMs)
-{
-    for (qint64 ago = seconds - 1; ago >= 0; --ago)
-        rhythm.add(acquisitions > 0, endMs - ago * 1000);
 }
 
 void LockTrends::sample(const TrendReading& reading)

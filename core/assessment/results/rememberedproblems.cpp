@@ -188,6 +188,7 @@ void addRememberedProblems(ProblemReport& report, std::vector<Problem> remembere
     if (remembered.empty())
         return;
     std::vector<ObservedProblem> observed;
+    observed.reserve(report.problems.size());
     for (Problem& problem : report.problems)
         observed.push_back({ &problem, identityOfProblem(problem) });
 

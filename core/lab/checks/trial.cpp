@@ -248,7 +248,7 @@ Task<KeySnapshot> Trial::visitKeys(bool shortensTtls, Milliseconds expiresWithin
     co_await waitFor(isQuiet, inFlightLimit * m_patience);
 
     const CheckServers::Selection selection { m_tag, m_fallbackKeys, shortensTtls, expiresWithin };
-    const auto read = [this, &selection](auto handler) { m_servers.readKeys(selection, handler); };
+    const auto read = [this, &selection](const auto& handler) { m_servers.readKeys(selection, handler); };
     co_return co_await askSandbox<KeySnapshot>(read);
 }
 

@@ -34,7 +34,7 @@ Result<QByteArrayList> sandboxReplyTexts(const Result<ReplyView>& reply)
 
 Task<QByteArrayList> ProgramSandbox::send(QByteArrayList words)
 {
-    return m_trial.askSandbox<QByteArrayList>([this, words = std::move(words)](auto handler) {
+    return m_trial.askSandbox<QByteArrayList>([this, words = std::move(words)](const auto& handler) {
         m_servers.control().send(
             Command(words), [handler](const Result<ReplyView>& reply) { handler(sandboxReplyTexts(reply)); });
     });
@@ -44,7 +44,7 @@ Task<KeySnapshot> ProgramSandbox::read(int database, const ProgramKeys& keys)
 {
     const auto names = keys | std::views::transform(&ProgramKey::name) | std::ranges::to<QByteArrayList>();
     return m_trial.askSandbox<KeySnapshot>(
-        [this, database, names](auto handler) { m_servers.readNamedKeys(database, names, handler); });
+        [this, database, names](const auto& handler) { m_servers.readNamedKeys(database, names, handler); });
 }
 
 Task<QByteArrayList> ProgramSandbox::askIn(int database, const QByteArrayList& words)

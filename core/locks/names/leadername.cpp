@@ -37,7 +37,8 @@ bool isLeaderName(QByteArrayView key)
         // `LeaderBoard` and `leader_board` are spellings of one word.
         const QByteArray rest = key.sliced(end).first(std::min<qsizetype>(key.size() - end, 6)).toByteArray().toLower();
         const bool isBoard = rest.startsWith("board") || rest == "_board" || rest == "-board";
-        if (!isBoard && isWordBoundary(key, start) && isLeaderCompound(QByteArrayView(word.data(), end - start)))
+        if (!isBoard && isWordBoundary(key, start)
+            && isLeaderCompound(QByteArrayView(word.data(), qsizetype(word.size()))))
             return true;
     }
     return false;

@@ -36,6 +36,17 @@ void describeAttempt(TracedWait& wait, const LockEffect& effect, const TokenFact
     wait.readsTtl = effect.readsTtl;
 }
 
+bool hasOtherRequestOn(const TracedWait& wait, const PeerRef& peer, const TokenFacts& token)
+{
+    return wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer;
+}
+
+void noteRepeatedToken(TracedWait& wait, bool isSameRequest, bool isRetrying)
+{
+    wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
+    wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || isRetrying);
+}
+
 } // namespace
 
 bool KeyWaits::mayHaveMoreWaiters(qint64 nowUs) const
@@ -92,17 +103,6 @@ TokenTrail& KeyWaits::trailOf(const PeerRef& peer, const TokenFacts& token, qint
     }
     trail.peers.add(peer);
     return trail;
-}
-
-static bool hasOtherRequestOn(const TracedWait& wait, const PeerRef& peer, const TokenFacts& token)
-{
-    return wait.attempts > 0 && wait.token.id != token.id && wait.peers.latest() == peer;
-}
-
-static void noteRepeatedToken(TracedWait& wait, bool isSameRequest, bool isRetrying)
-{
-    wait.repeatsToken = wait.attempts > 1 && (wait.repeatsToken || isSameRequest);
-    wait.repeatsUniqueToken = wait.attempts > 1 && (wait.repeatsUniqueToken || isRetrying);
 }
 
 KeyWaits::Failure KeyWaits::noteFailure(
