@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# test.sh [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
+# test.sh [--all] [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs the
+# quick set of tests offscreen. --all adds the slow ones. An option that selects tests, such as -R or -L, selects from both sets.
 # With -R NAME, it builds only what those tests need, in the dev preset unless --release is specified.
 # test.sh --libraries [--newest] [PATTERN…] tests the CLI against real lock libraries instead, which needs the languages in
 # tests/libraries/README.md.
@@ -13,16 +14,18 @@ done
 root=$(CDPATH='' cd -P "$(dirname "$script")" && pwd)
 source "$root/scripts/packages.sh"
 
-install=yes from=auto chosen=no named=no release=no libraries=no
+install=yes from=auto chosen=no named=no release=no libraries=no all=no
 options=(--output-on-failure) # bash 3.2 treats an empty array as unset
 for argument in "$@"; do
     case $argument in
+    --all) all=yes && continue ;;
     --no-install) install=no && continue ;;
     --conda) from=conda && continue ;;
     --release) release=yes && continue ;;
     --libraries) libraries=yes && continue ;;
-    -R* | --tests-regex*) named=yes ;;
-    -E* | -L* | -I* | -N | --tests-* | --label-* | --exclude-* | --show-only* | --rerun-failed) chosen=yes ;;
+    -R* | --tests-regex*) named=yes all=yes ;;
+    -L* | -I* | --tests-* | --label-* | --rerun-failed) chosen=yes all=yes ;;
+    -E* | -N | --exclude-* | --show-only*) chosen=yes ;;
     esac
     options+=("$argument")
 done
@@ -46,6 +49,7 @@ fi
 
 # With more jobs, tests exceed their time limits on two slow cores. An option -j given to test.sh comes later and wins.
 tests=(ctest --preset "$preset" --parallel 8)
+[[ $all == yes ]] || tests+=(--label-exclude slow)
 
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.

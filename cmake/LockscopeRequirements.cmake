@@ -16,10 +16,9 @@ endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     lockscope_require(GCC "${CMAKE_CXX_COMPILER_VERSION}" 16)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    # The linters and the sanitizer build use Debian 12's Clang.
-    lockscope_require(Clang "${CMAKE_CXX_COMPILER_VERSION}" 14)
+    lockscope_require(Clang "${CMAKE_CXX_COMPILER_VERSION}" 22)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "AppleClang")
-    lockscope_require("Apple Clang" "${CMAKE_CXX_COMPILER_VERSION}" 15)
+    lockscope_require("Apple Clang" "${CMAKE_CXX_COMPILER_VERSION}" 17)
 endif()
 
 find_package(Qt6 6.4 QUIET CONFIG COMPONENTS Core)

@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # fuzz.sh TARGET [SECONDS [options of libFuzzer]] : builds tests/fuzz with clang, ASan and UBSan and runs one fuzzer for SECONDS (600); TARGET `all` runs each in
 # turn. What it finds lies in build/fuzz/found/TARGET, and crash-… there is an input that does harm. `fuzz.sh TARGET --keep` puts what reaches new code
-# into tests/fuzz/corpus/TARGET, from where tst_corpus runs it on every build. Needs clang (Debian: clang libclang-rt-14-dev, or the like).
+# into tests/fuzz/corpus/TARGET, from where tst_corpus runs it on every build. Needs the Debian packages clang-22 and libclang-rt-22-dev.
 set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 
 target=${1:?usage: fuzz.sh TARGET|all [SECONDS|--keep [options of libFuzzer]]}
 seconds=${2:-600}
 shift $(($# > 1 ? 2 : 1))
-if ! command -v clang++ >/dev/null; then
-    echo "fuzz.sh: clang is missing (Debian: apt-get install clang)" >&2
+if ! command -v clang++-22 >/dev/null; then
+    echo "fuzz.sh: Clang 22 is missing (Debian: apt-get install clang-22 libclang-rt-22-dev)" >&2
     exit 2
 fi
 [[ -f build/fuzz/build.ninja ]] || cmake --preset fuzz --log-level=NOTICE

@@ -5,7 +5,7 @@
 # Debian 12 and Debian 13. Other systems use environment.yml. These three scripts must also work on macOS, with bash 3.2 and BSD tools.
 
 # The compiler and CMake come from the PATH, because Debian's are too old. The CMake files and environment.yml have the same limits.
-least_gcc=16 least_clang=14 least_cmake=4.4 least_qt=6.4
+least_gcc=16 least_clang=22 least_cmake=4.4 least_qt=6.4
 
 packages_build=(
     binutils libc6-dev ninja-build pkg-config

@@ -14,6 +14,9 @@ get_target_property(qt_test_definitions Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
 list(FILTER qt_test_definitions EXCLUDE REGEX "^QT_TESTCASE_")
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${qt_test_definitions}")
 
+# Every <QTest> is ours: see support/patience.h.
+include_directories(BEFORE support/patient)
+
 set(window_program "${PROJECT_BINARY_DIR}/app/gui/lockscope")
 if(APPLE)
     string(APPEND window_program ".app/Contents/MacOS/lockscope")
@@ -79,10 +82,10 @@ foreach(label core app ui architecture docs fuzz integration sanitized)
     add_custom_target(tests_of_${label})
 endforeach()
 
-# CI runs these under ASan and UBSan too: parsers, recordings, operations, traces and watches.
+# CI runs these under ASan and UBSan too: parsers, recordings, connections, deployments, operations, traces and watches.
 set(sanitized_tests
-    "/tests/(fuzz|core/(recording|problems|operations|base|errors|families|table|trace|watch))/"
-    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
+    "/tests/(fuzz|core/(recording|problems|operations|base|errors|families|table|trace|watch|redis|connections|deployment))/"
+    "/tst_(alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 
 # Hooks and the scripted kubectl start python3 very often, and the shim of a Python version manager is slower than they are.
@@ -92,37 +95,7 @@ if(LINUX AND NOT LOCKSCOPE_CONDA_ENVIRONMENT)
     file(CREATE_LINK /usr/bin/python3 "${test_tools}/python3" SYMBOLIC) # a search of the PATH skips a dangling link
 endif()
 
-# The name, the number of parts, what is distributed among them, and the cost of a part: roughly its seconds on a busy machine.
-include("${PROJECT_SOURCE_DIR}/cmake/LockscopeLongTests.cmake")
-lockscope_long_test(tst_clistressverdicts 12 rows 150)
-lockscope_long_test(tst_writefaults 3 functions 80)
-lockscope_long_test(tst_clistressprogram 4 rows 60)
-lockscope_long_test(tst_programlimits 3 functions 60)
-lockscope_long_test(tst_soundlocks 3 functions 90)
-lockscope_long_test(tst_fixedttl 3 rows 60)
-lockscope_long_test(tst_lockmistakes 3 rows 60)
-lockscope_long_test(tst_rarelockmistakes 3 rows 60)
-lockscope_long_test(tst_quorumchecks 2 functions 115)
-lockscope_long_test(tst_strategychecks 3 rows 50)
-lockscope_long_test(tst_labguide 2 rows 60)
-lockscope_long_test(tst_scenarios 3 rows 60)
-lockscope_long_test(tst_clibetween 3 rows 45)
-lockscope_long_test(tst_clikube 2 functions 65)
-lockscope_long_test(tst_clicoverage 2 rows 60)
-lockscope_long_test(tst_clideployments 2 functions 55)
-lockscope_long_test(tst_clidiagnose 2 functions 55)
-lockscope_long_test(tst_clisentinel 2 functions 50)
-if(LOCKSCOPE_GUI)
-    lockscope_long_test(tst_problempanel 1 functions 260) # its functions follow one incident
-    lockscope_long_test(tst_stillwindow 1 functions 220) # initTestCase() does the work
-    lockscope_long_test(tst_tracepanel 4 functions 70)
-    lockscope_long_test(tst_windowcard 4 functions 55)
-    lockscope_long_test(tst_storypage 1 functions 150) # one function sets the theme for the later ones
-    lockscope_long_test(tst_answerline 3 functions 45)
-    lockscope_long_test(tst_clientspage 2 functions 60)
-    lockscope_long_test(tst_windowfacts 2 functions 55)
-    lockscope_long_test(tst_labchecks 2 functions 60)
-endif()
+include(longtests.cmake)
 
 # A program of one test, or of several: it then runs the one by whose name it is called.
 function(lockscope_add_tests program label sources)
@@ -191,6 +164,10 @@ function(lockscope_add_tests program label sources)
         if(source MATCHES "${sanitized_tests}" AND NOT name STREQUAL "tst_overload")
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
             add_dependencies(tests_of_sanitized ${program})
+        endif()
+        file(STRINGS "${source}" seeded REGEX "testSeed\\(\\)" LIMIT_COUNT 1)
+        if(seeded)
+            set_property(TEST ${name} APPEND PROPERTY LABELS seeded)
         endif()
         file(STRINGS "${source}" macros REGEX "LOCKSCOPE_(CMAKE|LUPDATE|HAS_GUI)" LIMIT_COUNT 1)
         string(APPEND used_macros "${macros}")
@@ -291,10 +268,6 @@ set_tests_properties(tst_clialerts tst_connectionprobe tst_watchload tst_scanrep
     tst_clilockedchild tst_changefeed tst_clusterwatch tst_acl tst_labfaults tst_pollwatch tst_sharedserver
     tst_announcements tst_jobrecords tst_releaseevidence tst_releaseproperties tst_install
     tst_sentinelwatch tst_busycache tst_adviceproperty PROPERTIES COST 30)
-# Under the sanitizers, the periodic review of 20,000 locks takes a quarter of a core. With little more than that, a scan hardly advances.
-if(LOCKSCOPE_SANITIZE)
-    set_tests_properties(tst_watchload PROPERTIES PROCESSORS 3)
-endif()
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts

@@ -26,7 +26,7 @@ jobs:
           - name: Debian 12, with linters and sanitizers
             image: debian:12
             command: .ci/run
-          # Other versions of clang-format and clang-tidy give other results, so the linters run on Debian 12 only.
+          # Another version of clang-format gives other results, so the linters run on Debian 12 only.
           - name: Debian 13
             image: debian:13
             command: ./test.sh
@@ -35,7 +35,6 @@ jobs:
       options: --init # reaps the orphans that tests create
     env:
       LC_ALL: C.UTF-8
-      LOCKSCOPE_SEED: "20261225"
     steps:
       # Without git, the checkout action downloads an archive.
       - name: Install git
@@ -65,7 +64,6 @@ jobs:
           - name: macOS
             runner: macos-15
     env:
-      LOCKSCOPE_SEED: "20261225"
       QT_QPA_PLATFORM: offscreen
     steps:
       - uses: actions/checkout@v4

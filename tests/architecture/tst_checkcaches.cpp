@@ -25,7 +25,7 @@ public:
     {
         for (const QByteArray& checkout : { "first/"_ba, "second/"_ba }) {
             for (const char* script : { "scripts/lint_cache.py", "scripts/lint_cpp.py", "scripts/lint_includes.py",
-                     "cmake/cachedcompile.sh", ".ci/run" })
+                     "scripts/lint_names.py", "cmake/cachedcompile.sh", ".ci/run" })
                 write(checkout + script, fileContents(sourceDir("/") + QLatin1StringView(script)));
 
             write(checkout + ".clang-tidy", "Checks: '-*,modernize-use-nullptr'\n");
@@ -95,9 +95,8 @@ constexpr const char* compileThroughCache
 
 #define SKIP_WITHOUT_LINTERS()                                                                                         \
     do {                                                                                                               \
-        SKIP_WITHOUT(u"clang++"_s);                                                                                    \
-        SKIP_WITHOUT(u"clang-tidy"_s);                                                                                 \
-        SKIP_WITHOUT(u"clazy-standalone"_s);                                                                           \
+        SKIP_WITHOUT(u"clang++-22"_s);                                                                                 \
+        SKIP_WITHOUT(u"clang-tidy-22"_s);                                                                              \
     } while (false)
 
 /// The caches of CI save time in another checkout, and never change a result.
@@ -108,6 +107,7 @@ private Q_SLOTS:
     void aWarmLintCacheHidesNoFinding();
     void aFileIsLintedAgainIfAnInputChanges();
     void aMissingIncludeIsFound();
+    void namesCollideAcrossBatches();
     void objectsAreSharedBetweenCheckouts();
     void aDamagedCacheOnlyCostsTime_data();
     void aDamagedCacheOnlyCostsTime();
@@ -128,7 +128,7 @@ void CheckCachesTest::aWarmLintCacheHidesNoFinding_data()
                                                << "#pragma once\nusing Handle = void*;\n"_ba;
     QTest::newRow("stricter configuration") << ".clang-tidy"_ba
                                             << "Checks: '-*,modernize-use-using'\n"_ba;
-    QTest::newRow("another version") << "../bin/clang-tidy"_ba
+    QTest::newRow("another version") << "../bin/clang-tidy-22"_ba
                                      << "#!/bin/sh\necho 'core/new.h:1:1: warning: new'\n"_ba;
 }
 
@@ -164,7 +164,7 @@ void CheckCachesTest::aFileIsLintedAgainIfAnInputChanges()
 
 void CheckCachesTest::aMissingIncludeIsFound()
 {
-    SKIP_WITHOUT(u"clang++"_s);
+    SKIP_WITHOUT(u"clang++-22"_s);
     SKIP_WITHOUT(u"git"_s);
     constexpr const char* check = "python3 -B scripts/lint_includes.py build $(git write-tree)";
     const TwoCheckouts checkouts;
@@ -179,6 +179,27 @@ void CheckCachesTest::aMissingIncludeIsFound()
 
     checkouts.write("first/core/new.h", "#pragma once\n");
     VERIFY_OUTCOME(checkouts.run("first", check), 1, "core/user.cpp does not compile by itself");
+}
+
+void CheckCachesTest::namesCollideAcrossBatches()
+{
+    SKIP_WITHOUT(u"clang++-22"_s);
+    constexpr const char* check = "python3 -B scripts/lint_names.py build";
+    const TwoCheckouts checkouts;
+    checkouts.write("first/build/compile_commands.json",
+        R"([{"command": "c++", "file": "build/lockscope_core.dir/Unity/0.cxx"},
+            {"command": "c++", "file": "build/lockscope_fast.dir/Unity/0.cxx"},
+            {"command": "c++", "file": "build/lockscope_ui.dir/Unity/0.cxx"}])");
+    for (const QByteArray& target : { "core"_ba, "fast"_ba, "ui"_ba })
+        checkouts.write("first/build/lockscope_" + target + ".dir/Unity/0.cxx", "#include \"" + target + ".cpp\"\n");
+
+    checkouts.write("first/core.cpp", "namespace { int most; }\n");
+    checkouts.write("first/fast.cpp", "namespace { int least; }\n");
+    checkouts.write("first/ui.cpp", "namespace { int most; }\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 0, "in 2 libraries");
+
+    checkouts.write("first/fast.cpp", "namespace { int most; }\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 1, "fast.cpp:1:17: error: redefinition of 'most'");
 }
 
 void CheckCachesTest::objectsAreSharedBetweenCheckouts()

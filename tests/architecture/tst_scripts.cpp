@@ -127,8 +127,8 @@ private:
             addDebian(trait.contains("old") ? "6.2.4+dfsg-2" : "6.4.2+dfsg-10", trait.contains("installed"));
         else if (trait == "gcc-14")
             addCompiler("c++ (Debian 14.2.0-19) 14.2.0", "14");
-        else if (trait == "clang-14")
-            addCompiler("Debian clang version 14.0.6", "14.0.6");
+        else if (trait == "clang-22")
+            addCompiler("Debian clang version 22.1.8", "22.1.8");
         else if (trait == "no-compiler")
             QFile::remove(path("bin/c++"));
         else if (trait == "cmake-3")
@@ -188,6 +188,7 @@ private Q_SLOTS:
     void oneBuildRunsAtATime();
     void namedTestsBuildOnlyThemselves();
     void builtGroupsShareOneRun();
+    void onlyThePlainCommandOmitsSlowTests();
     void thePartsOfATestRunEverythingOnce();
     void onlyTheLibrarySuiteNeedsToolchains();
     void theManifestsSecretHasNoNewline();
@@ -212,7 +213,7 @@ void ScriptsTest::choosesTheDependencies_data()
     row("debian refusing-sudo mamba conda", "mamba");
     row("old-debian root conda", "conda");
     row("debian gcc-14 root micromamba", "micromamba");
-    row("installed-debian clang-14 micromamba", "");
+    row("installed-debian clang-22 micromamba", "");
     row("installed-old-debian root micromamba mamba conda", "micromamba");
     row("debian no-lists root micromamba", "micromamba");
     row("installed-debian root micromamba", "micromamba", " --conda");
@@ -530,7 +531,7 @@ void ScriptsTest::builtGroupsShareOneRun()
     const StubSystem system("installed-debian");
     const ScriptResult result = system.run("test.sh");
     QCOMPARE(result.status, 0);
-    QVERIFY2(result.calls.contains("--parallel 8 --label-regex app|core|ui|architecture|docs|fuzz|integration --"),
+    QVERIFY2(result.calls.contains("--label-regex app|core|ui|architecture|docs|fuzz|integration --"),
         result.calls.constData());
     QCOMPARE(result.calls.count("ctest --preset"), 1);
 
@@ -541,6 +542,19 @@ void ScriptsTest::builtGroupsShareOneRun()
     system.stub("cmake", "case $* in *tests_of_core*) exit 1 ;; esac");
     const ScriptResult broken = system.run("test.sh");
     QVERIFY2(broken.status == 1 && broken.calls.contains("--label-regex app --"), broken.calls.constData());
+}
+
+void ScriptsTest::onlyThePlainCommandOmitsSlowTests()
+{
+    const StubSystem system("installed-debian");
+    for (const char* line : { "test.sh", "test.sh -E name" })
+        QVERIFY2(system.run(line).calls.contains("--parallel 8 --label-exclude slow"), line);
+
+    for (const char* line : { "test.sh --all", "test.sh -R name", "test.sh -L seeded" }) {
+        const QByteArray calls = system.run(line).calls;
+        QVERIFY2(calls.contains("ctest --preset") && !calls.contains("slow") && !calls.contains("--all"), line);
+    }
+    QVERIFY(fileContents(sourceDir("/.ci/run")).contains("./test.sh --all"));
 }
 
 void ScriptsTest::thePartsOfATestRunEverythingOnce()
@@ -567,6 +581,11 @@ void ScriptsTest::thePartsOfATestRunEverythingOnce()
     QCOMPARE(runPart(u"rows 2 2"_s), "rows:a b,rows:e,3"_ba);
     QCOMPARE(runPart(u"functions 2 2"_s), "rows,again,3"_ba);
     QCOMPARE(runPart(u"functions 5 5"_s), "1"_ba); // without arguments, the program would run everything again
+
+    QCOMPARE(runPart(u"rows 1 1 only rows:e twins"_s), "rows:e,twins,3"_ba);
+    QCOMPARE(runPart(u"rows 1 1 except rows:e twins"_s), "plain,rows:a b,rows:c:d,again:c:d,3"_ba);
+    QCOMPARE(runPart(u"rows 1 1 only rows"_s), "rows:a b,rows:c:d,rows:e,3"_ba);
+    QCOMPARE(runPart(u"rows 1 1 except renamed"_s), "1"_ba);
 }
 
 void ScriptsTest::oneBuildRunsAtATime()
@@ -607,11 +626,11 @@ void ScriptsTest::anOldToolGivesOneMessage_data()
         QTest::newRow(QByteArray(compiler + ", Qt " + qt).constData()) << compiler << qt << message;
     };
     row("GNU 15.2.0", "6.2.4", "needs GCC 16 or later, but this system has 15.2.0.");
-    row("Clang 11.0.1", "6.4.2", "needs Clang 14 or later, but this system has 11.0.1.");
+    row("Clang 14.0.6", "6.4.2", "needs Clang 22 or later, but this system has 14.0.6.");
     row("GNU 16.1.0", "6.2.4", "needs Qt 6.4 or later, but this system has 6.2.4.");
     row("GNU 16.1.0", "", "needs Qt 6.4 or later, but none was found.");
     row("GNU 16.1.0", "6.4.2", "");
-    row("Clang 14.0.6", "6.4.2", "");
+    row("Clang 22.1.8", "6.4.2", "");
 }
 
 void ScriptsTest::anOldToolGivesOneMessage()

@@ -8,6 +8,8 @@
 #include <QElapsedTimer>
 #include <QRandomGenerator>
 
+#include <ctime>
+
 using namespace lockscope;
 
 /// What the fuzzers have found and keep, on every build: each file of the corpus through its door, and a thousand
@@ -63,10 +65,9 @@ void CorpusTest::theCorpusDoesNoHarm()
     QFETCH(size_t, index);
     const FuzzTarget& target = fuzzTargets()[index];
     for (const QByteArray& bytes : readAll(target)) {
-        QElapsedTimer timer;
-        timer.start();
+        const std::clock_t before = std::clock(); // CPU time does not depend on other processes
         target.run(bytes);
-        QVERIFY2(timer.elapsed() < 10'000, bytes.left(200).toPercentEncoding().constData());
+        QVERIFY2(std::clock() - before < 10 * CLOCKS_PER_SEC, bytes.left(200).toPercentEncoding().constData());
     }
 }
 

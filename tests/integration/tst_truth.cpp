@@ -317,7 +317,6 @@ void TestTruth::pictureEqualsServer()
     QVERIFY(fixture.client().isConnected());
     qInfo("%llu commands", static_cast<unsigned long long>(commands));
 
-    // The last traffic over, 2 s are the promise for what no event tells of; 10 s leave room for a loaded machine.
     QByteArray wrong = "nothing compared yet";
     const auto isTrue = [&] {
         Q_UNUSED(fixture.isWhole());
@@ -329,7 +328,7 @@ void TestTruth::pictureEqualsServer()
     QElapsedTimer quiet;
     quiet.start();
     qint64 begun = 0;
-    while (!isTrue() && quiet.elapsed() < 10'000) {
+    while (!isTrue() && !quiet.hasExpired(leastPatienceMs)) {
         // While the truth is read the engine stands still: it gets as much time as that took.
         QTest::qWait(20 + int(quiet.elapsed() - begun));
         begun = quiet.elapsed();

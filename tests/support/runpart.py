@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""runpart.py PROGRAM functions|rows PART PARTS: runs every PARTS-th function or data row of a Qt test program.
+"""runpart.py PROGRAM functions|rows PART PARTS [only|except CASE...]: runs a part of a Qt test program.
 
-PART counts from 1. The program itself lists what it has, so the parts together run everything exactly once.
+A part is every PARTS-th function or data row, and PART counts from 1. The program itself lists what it has, so the
+parts together run everything exactly once. A CASE is `function` or `function:row`.
 """
 import os
 import signal
@@ -36,12 +37,25 @@ def part_of(cases: list[str], part: int, parts: int) -> list[str]:
     return [case for case, subject in zip(cases, subjects) if subject in chosen]
 
 
-def main(program: str, unit: str, part: str, parts: str) -> None:
+def named_cases(cases: list[str], names: tuple[str, ...]) -> set[str]:
+    """Exits if a name matches nothing, so that a renamed case cannot silently change its set."""
+    named: set[str] = set()
+    for name in names:
+        matches = {case for case in cases if name in (case, case.partition(":")[0])}
+        if not matches:
+            sys.exit(f"the test has no case {name}; correct its entry in tests/longtests.cmake")
+        named |= matches
+    return named
+
+
+def main(program: str, unit: str, part: str, parts: str, selection: str = "except", *names: str) -> None:
     functions = [line.removesuffix("()") for line in listing(program, "-functions")]
     cases = cases_of(functions, listing(program, "-datatags") if unit == "rows" else [])
+    named = named_cases(cases, names)
+    cases = [case for case in cases if (case in named) == (selection == "only")]
     chosen = part_of(cases, int(part), int(parts))
     if not chosen:
-        sys.exit(f"{program} has only {len(cases)} {unit}; give it fewer parts in tests/CMakeLists.txt")
+        sys.exit(f"{program} has only {len(cases)} {unit}; give it fewer parts in tests/longtests.cmake")
 
     # Python ignores these signals, and the test and its children would inherit that.
     for number in (signal.SIGPIPE, signal.SIGXFSZ):

@@ -6,13 +6,14 @@
 
 namespace lockscope {
 
-/// The seed of a property test: `LOCKSCOPE_SEED` if it is set, as it is in CI, and otherwise a random one.
-/// The seed is printed, so that a failure can be repeated.
+/// The seed of a property test: `LOCKSCOPE_SEED` if it is set, and otherwise a fixed one, so that a run does not depend
+/// on luck. scripts/try-seeds.sh tries other seeds.
 inline quint32 testSeed()
 {
+    constexpr quint32 usualSeed = 20261225;
     bool isSet = false;
     const quint32 given = qEnvironmentVariable("LOCKSCOPE_SEED").toUInt(&isSet);
-    const quint32 seed = isSet ? given : QRandomGenerator::global()->generate();
+    const quint32 seed = isSet ? given : usualSeed;
     qInfo("LOCKSCOPE_SEED=%u", seed);
     return seed;
 }

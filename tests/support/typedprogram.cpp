@@ -37,7 +37,7 @@ void TypedProgram::start(const QStringList& arguments, const QProcessEnvironment
 int TypedProgram::endBy(int signal)
 {
     ::kill(pid_t(m_process.processId()), signal);
-    if (!QTest::qWaitFor([this] { return !isRunning(); }, 5000))
+    if (!QTest::qWaitFor([this] { return !isRunning(); }, leastPatienceMs))
         return -1;
     return m_process.exitStatus() == QProcess::CrashExit ? m_process.exitCode() : 0;
 }

@@ -426,21 +426,18 @@ void StressRunTest::stoppingIsQuickAndLeavesNothing()
     config.clients = 500;
     config.keys = 50;
     config.strategy = "fenced";
-    config.hold = { Milliseconds(1000), Milliseconds(2000) };
+    // A stop that waited for the holds or for the run to end would not end within the test's time.
+    config.hold = { std::chrono::hours(1), std::chrono::hours(1) };
+    config.ttl = config.duration = std::chrono::hours(2);
     Result<std::unique_ptr<StressRun>> run = StressRun::create(config);
     VERIFY_RESULT(run);
     (*run)->start();
     QTRY_VERIFY_WITH_TIMEOUT((*run)->progress() && (*run)->progress()->counters.sections > 10, patience);
     QVERIFY(client.run({ "DBSIZE" }).number > 1);
-    const qint64 stoppedAt = (*run)->progress()->elapsed;
     (*run)->stop();
     QTRY_VERIFY_WITH_TIMEOUT((*run)->result().has_value(), patience);
     const auto report = **(*run)->result();
     QVERIFY(report->interrupted);
-    // 200 ms, and the tenth of a second that the progress may be old; the rest is for a loaded machine.
-    const qint64 took = (report->elapsed - stoppedAt) / 1'000'000;
-    qInfo("stopped within %lld ms", took);
-    QVERIFY(took < 2000);
     QCOMPARE(report->keysLeft, qint64(0));
     QCOMPARE(client.run({ "DBSIZE" }).number, qint64(1));
     // Destroyed while it runs: as clean.

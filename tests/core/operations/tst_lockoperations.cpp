@@ -101,14 +101,14 @@ QByteArray LockOperationsTest::ask(const Command& command)
         else
             answer = reply->hasBytes() ? reply->toByteArray() : QByteArray::number(reply->toInteger());
     });
-    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : QByteArray("no reply");
+    return QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) ? *answer : QByteArray("no reply");
 }
 
 Result<AcquireGrant> LockOperationsTest::acquire(const AcquireRequest& request)
 {
     std::optional<Result<AcquireGrant>> answer;
     m_operations->acquire(request, [&](Result<AcquireGrant> grant) { answer = std::move(grant); });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }))
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return *answer;
 }
@@ -118,7 +118,7 @@ Status LockOperationsTest::release(const QByteArray& key, const QByteArray& toke
     std::optional<Status> answer;
     m_operations->release({ .key = key, .token = token, .asItsLibrary = asItsLibrary, .mayEndForeignHold = true },
         [&](Status status) { answer = std::move(status); });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }))
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return *answer;
 }
@@ -133,14 +133,14 @@ ForceReleaseResult LockOperationsTest::forceRelease(
     target.anyToken = any;
     std::optional<ForceReleaseResult> answer;
     m_operations->forceRelease(target, [&](ForceReleaseResult result) { answer = std::move(result); });
-    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : ForceReleaseResult();
+    return QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) ? *answer : ForceReleaseResult();
 }
 
 Result<LockInspection> LockOperationsTest::inspect(const QByteArray& key)
 {
     std::optional<Result<LockInspection>> answer;
     m_operations->inspect(key, [&](Result<LockInspection> seen) { answer = std::move(seen); });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }))
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return *answer;
 }
@@ -269,7 +269,8 @@ void LockOperationsTest::extendNeedsTheToken()
     const auto extend = [this](const QByteArray& token, Milliseconds ttl) {
         std::optional<Result<AcquireGrant>> answer;
         m_operations->extend({ "lock:a", token, ttl }, [&](Result<AcquireGrant> grant) { answer = std::move(grant); });
-        return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : fail(ErrorKind::Internal);
+        return QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) ? *answer
+                                                                                    : fail(ErrorKind::Internal);
     };
     QCOMPARE(extend("mine", 1s).error().kind, ErrorKind::NotHeld);
     ask({ "SET", "lock:a", "mine", "PX", "20000" });

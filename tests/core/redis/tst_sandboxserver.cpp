@@ -24,13 +24,13 @@ QByteArray answerTo(const ConnectionSpec& spec, const Command& command)
     Connection connection(spec, std::make_shared<const CommandGate>());
     connection.open();
     std::optional<QByteArray> answer;
-    if (!QTest::qWaitFor([&] { return connection.isReady(); }))
+    if (!QTest::qWaitFor([&] { return connection.isReady(); }, leastPatienceMs))
         return "not ready";
     connection.send(command, [&answer](Result<ReplyView> reply) {
         answer = reply ? reply->isArray() ? reply->at(1).toByteArray() : reply->toByteArray()
                        : "error " + reply.error().detail.toUtf8();
     });
-    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : "no reply";
+    return QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) ? *answer : "no reply";
 }
 
 } // namespace

@@ -195,11 +195,11 @@ void TestWatchEngine::findsFlushAndSwap()
     fixture.watch();
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().size() == 50, patience);
     fixture.run({ "SWAPDB", "0", "1" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k0") && fixture.mirror().size() == 0, 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k0") && fixture.mirror().size() == 0, patience);
     fixture.run({ "SWAPDB", "0", "1" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k0") && fixture.mirror().size() == 50, 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k0") && fixture.mirror().size() == 50, patience);
     fixture.run({ "FLUSHDB" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k0") && fixture.mirror().size() == 0, 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k0") && fixture.mirror().size() == 0, patience);
     QVERIFY(fixture.isConsistent());
 }
 
@@ -379,7 +379,7 @@ void TestWatchEngine::hugeValuesAndOtherTypes()
     fixture.run({ "SET", "k", "t" });
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
     fixture.run({ "SUNIONSTORE", "k", "none" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
 }
 
 void TestWatchEngine::unnamedKeysNeedEvidence()

@@ -39,7 +39,8 @@ ConnectionChoice MasterPasswordsTest::opened(const SavedConnection& connection, 
     std::optional<OpenedConnection> result;
     QObject guard;
     openSaved(connection, secrets, &guard, [&result](OpenedConnection opened) { result = std::move(opened); });
-    return QTest::qWaitFor([&result] { return result.has_value(); }) ? result->choice : ConnectionChoice();
+    return QTest::qWaitFor([&result] { return result.has_value(); }, leastPatienceMs) ? result->choice
+                                                                                      : ConnectionChoice();
 }
 
 void MasterPasswordsTest::aSecretHasALineForEachMaster()

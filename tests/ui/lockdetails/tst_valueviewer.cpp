@@ -141,7 +141,7 @@ void TestValueViewer::aPageThatFailsIsNotSkipped()
     const auto ask = [&](QPushButton* way) {
         const qsizetype asked = fake.valueRequests().size();
         way->click();
-        if (!QTest::qWaitFor([&] { return fake.valueRequests().size() > asked && more->isEnabled(); }))
+        if (!QTest::qWaitFor([&] { return fake.valueRequests().size() > asked && more->isEnabled(); }, leastPatienceMs))
             return ValueRequest();
         return fake.valueRequests().last();
     };

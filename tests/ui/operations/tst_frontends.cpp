@@ -376,7 +376,7 @@ void FrontEndsTest::allDescribeALockAlike()
 
         const auto* area = dialog->findChild<FormArea*>();
         const auto fits = [area] { return area->widget()->heightForWidth(area->width()) <= area->height(); };
-        const bool needsNoScrolling = QTest::qWaitFor(fits, 5000);
+        const bool needsNoScrolling = QTest::qWaitFor(fits, leastPatienceMs);
         keepPicture(*dialog, QStringLiteral("release-card-open"));
         QVERIFY2(needsNoScrolling && dialog->height() <= 680, qPrintable(QString::number(dialog->height())));
     }

@@ -67,7 +67,7 @@ quint64 HeldLocksTest::take(const QByteArray& key, Milliseconds ttl, bool renews
     request.fence = true;
     std::optional<Result<AcquireGrant>> grant;
     onFinished(m_fake->acquire(request), m_locks.get(), [&](const Result<AcquireGrant>& given) { grant = given; });
-    if (!QTest::qWaitFor([&] { return grant.has_value(); }))
+    if (!QTest::qWaitFor([&] { return grant.has_value(); }, leastPatienceMs))
         return 0;
     return m_locks->add(**grant, renews);
 }

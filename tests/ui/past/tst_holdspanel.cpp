@@ -40,11 +40,11 @@ namespace {
 HoldsPanel* pageOf(RecordedWindow& fixture)
 {
     fixture.fake->put("lock:mine", "worker-1:77", 60s);
-    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(1); }, 10000))
+    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(1); }, leastPatienceMs))
         return nullptr;
     fixture.fake->remove("lock:mine");
     fixture.fake->put("lock:other", "worker-2:78", 60s);
-    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, 10000))
+    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, leastPatienceMs))
         return nullptr;
     sendLockRequest(*fixture.window.view(), LockRequest::Action::History, {});
     fixture.window.findChild<StoryPage*>()->showHoldsOf({});

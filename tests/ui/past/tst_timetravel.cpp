@@ -46,14 +46,15 @@ qint64 wallClockMs() { return SystemClock::instance().wallNow().toMSecsSinceEpoc
 qint64 handOver(RecordedWindow& fixture)
 {
     fixture.fake->put("lock:mine", "worker-1:77", 60s);
-    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(1); }, 10000))
+    if (!QTest::qWaitFor([&] { return fixture.hasRecorded(1); }, leastPatienceMs))
         return 0;
     const qint64 between = wallClockMs();
-    if (!QTest::qWaitFor([&] { return wallClockMs() > between + 100; })) // further apart than a delta takes
+    if (!QTest::qWaitFor(
+            [&] { return wallClockMs() > between + 100; }, leastPatienceMs)) // further apart than a delta takes
         return 0;
     fixture.fake->put("lock:mine", "worker-2:78", 60s, LockEventKind::HolderChanged);
     fixture.fake->put("lock:later", "worker-3:79", 60s);
-    return QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, 10000) ? between : 0;
+    return QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, leastPatienceMs) ? between : 0;
 }
 
 /// One lock, for one, that two have for so long.
@@ -259,7 +260,8 @@ void TimeTravelTest::violationsOfOneMillisecondAreAllReached()
     past->openFile(file);
     const auto isAt = [past](const char* key) {
         return QTest::qWaitFor(
-            [&] { return past->strip()->text() == QStringLiteral("Violated: lock:") + QLatin1StringView(key); });
+            [&] { return past->strip()->text() == QStringLiteral("Violated: lock:") + QLatin1StringView(key); },
+            leastPatienceMs);
     };
     const auto press = [past](const char* name) {
         for (QPushButton* button : past->strip()->findChildren<QPushButton*>()) {

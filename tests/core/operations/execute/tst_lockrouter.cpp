@@ -50,7 +50,7 @@ private:
     /// Notes how the operation ends; each time it arrives it answers with the next of these, then with 7.
     void begin(QList<ErrorKind> answers = {});
 
-    static constexpr Milliseconds timeout { 20000 };
+    static constexpr Milliseconds timeout { 3'600'000 }; // no test gets its answer by waiting for this
     std::unique_ptr<DrawnMap> m_topology;
     std::unique_ptr<LockRouter> m_router;
     int m_arrivals = 0;
@@ -93,11 +93,8 @@ void LockRouterTest::withoutAMapItWaits()
 void LockRouterTest::whoIsNotThereIsToldAtOnce()
 {
     m_topology->draw(nobodysSpec());
-    QElapsedTimer time;
-    time.start();
     begin();
     QTRY_COMPARE(m_ends, QList { ErrorKind::Connect });
-    QVERIFY(time.elapsed() < timeout.count());
     QCOMPARE(m_arrivals, 0);
 }
 

@@ -83,7 +83,7 @@ LockInspection LockInspectorTest::inspect(const QByteArray& key, const FamilyReg
     inspectLock(
         *m_connection, SystemClock::instance(), key, [&](Result<LockInspection> seen) { answer = std::move(seen); },
         registry);
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }) || !*answer) {
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) || !*answer) {
         QTest::qFail(answer ? qPrintable(errorMessage(answer->error())) : "never answered", __FILE__, __LINE__);
         return {};
     }

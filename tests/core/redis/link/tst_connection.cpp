@@ -191,7 +191,7 @@ void ConnectionTest::standsBackForWhatSomebodyWaitsFor()
         Outcome other;
         for (const QByteArray& word : { QByteArray("first"), QByteArray("second") }) {
             hurried.send({ "ECHO", word }, other.handler());
-            if (!QTest::qWaitFor([&] { return other.bytes == word; }))
+            if (!QTest::qWaitFor([&] { return other.bytes == word; }, leastPatienceMs))
                 return false;
         }
         return outcome.bytes.isEmpty();

@@ -6,6 +6,8 @@
 #include <QRandomGenerator>
 #include <QTest>
 
+#include <ctime>
+
 using namespace lockscope;
 
 /// What the names of keys come to, without a server.
@@ -254,10 +256,9 @@ void PatternGrouperTest::randomCachesGiveNoProposal()
     QCOMPARE(grouper.keys(), quint64(100'000));
     QCOMPARE(grouper.proposals().size(), 0);
     grouper.add("lock:orders:42", matchOf(redsync), 1000);
-    QElapsedTimer timer;
-    timer.start();
+    const std::clock_t before = std::clock(); // CPU time does not depend on other processes
     QCOMPARE(globsOf(grouper), QByteArrayList { "lock:orders:*" });
-    QVERIFY2(timer.elapsed() < 5000, "other keys are looked at too often");
+    QVERIFY2(std::clock() - before < 5 * CLOCKS_PER_SEC, "other keys are looked at too often");
 }
 
 QTEST_GUILESS_MAIN(PatternGrouperTest)

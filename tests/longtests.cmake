@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The name, the number of parts, what is distributed among them, and the cost of a part: roughly its seconds on a busy machine.
+include("${PROJECT_SOURCE_DIR}/cmake/LockscopeLongTests.cmake")
+lockscope_long_test(tst_clistressverdicts 12 rows 150)
+lockscope_long_test(tst_writefaults 3 functions 80)
+lockscope_long_test(tst_clistressprogram 4 rows 60)
+lockscope_long_test(tst_programlimits 3 functions 60)
+lockscope_long_test(tst_soundlocks 3 functions 90)
+lockscope_long_test(tst_fixedttl 3 rows 60)
+lockscope_long_test(tst_lockmistakes 3 rows 60)
+lockscope_long_test(tst_rarelockmistakes 3 rows 60)
+lockscope_long_test(tst_quorumchecks 2 functions 115)
+lockscope_long_test(tst_strategychecks 3 rows 50)
+lockscope_long_test(tst_labguide 2 rows 60)
+lockscope_long_test(tst_scenarios 3 rows 60)
+lockscope_long_test(tst_clibetween 3 rows 45)
+lockscope_long_test(tst_clikube 2 functions 65)
+lockscope_long_test(tst_clicoverage 2 rows 60)
+lockscope_long_test(tst_clideployments 2 functions 55)
+lockscope_long_test(tst_clidiagnose 2 functions 55)
+lockscope_long_test(tst_clisentinel 2 functions 50)
+if(LOCKSCOPE_GUI)
+    lockscope_long_test(tst_problempanel 1 functions 260) # its functions follow one incident
+    lockscope_long_test(tst_stillwindow 1 functions 220) # initTestCase() does the work
+    lockscope_long_test(tst_tracepanel 4 functions 70)
+    lockscope_long_test(tst_windowcard 4 functions 55)
+    lockscope_long_test(tst_storypage 1 functions 150) # one function sets the theme for the later ones
+    lockscope_long_test(tst_answerline 3 functions 45)
+    lockscope_long_test(tst_clientspage 2 functions 60)
+    lockscope_long_test(tst_windowfacts 2 functions 55)
+    lockscope_long_test(tst_labchecks 2 functions 60)
+endif()
