@@ -16,6 +16,8 @@ namespace {
 constexpr auto expiryTolerance = 20ms;
 /// Held locks are counted by pattern from this age on, well before the first of them can be suspected.
 constexpr auto shortestCountedHold = 2s;
+/// A review with a time limit reads the clock once for this many slots.
+constexpr quint32 slotsPerClockRead = 32;
 
 /// A scheduler keeps its lock for a while after the job and lets it expire, so that expiry ends a normal hold.
 bool isKeptAfterJob(const LockRecord& record)
@@ -65,7 +67,7 @@ bool HoldReviewer::restoreAge(LockStore::Slot& slot)
     return true;
 }
 
-bool HoldReviewer::review(WatchedPlace place, quint32 count)
+bool HoldReviewer::review(WatchedPlace place, quint32 count, std::optional<Milliseconds> timeLimit)
 {
     // A whole group can become overdue at once. Part of a round must not change more rows than fit into a frame.
     constexpr quint32 mostChangesPerPart = 500;
@@ -74,6 +76,10 @@ bool HoldReviewer::review(WatchedPlace place, quint32 count)
     quint32 changes = 0;
     const SteadyTime now = m_clock.now();
     for (quint32 looked = 0; looked < std::min(slots, count) && changes < mostChanges; ++looked) {
+        const bool checksTime = timeLimit && looked > 0 && looked % slotsPerClockRead == 0;
+        if (checksTime && m_clock.now() - now >= *timeLimit)
+            break;
+
         m_reviewed = (m_reviewed + 1) % slots;
         if (m_reviewed == 0)
             m_heldByPattern = std::exchange(m_heldInRound, {});

@@ -109,8 +109,11 @@ public:
     /// What is on screen: these keep the history of their renewals, however many others renew.
     void setCloselyWatched(std::vector<LockId> ids) { m_deadlines.renewals().setVisible(std::move(ids)); }
     /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
-    /// brought news.
-    bool reviewHolds(quint32 count) { return m_reviewer.review(m_place, count); }
+    /// brought news. See HoldReviewer::review().
+    bool reviewHolds(quint32 count, std::optional<Milliseconds> timeLimit = {})
+    {
+        return m_reviewer.review(m_place, count, timeLimit);
+    }
     void reviewAllHolds() { m_reviewer.reviewAll(m_place); }
 
     /// Records read from now on belong to this pass. Kept in sixteen bits; 0 stands for none.

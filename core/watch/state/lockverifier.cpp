@@ -25,6 +25,8 @@ constexpr int unlimitedRate = 2000;
 /// Locks looked at in a turn for being held unusually long: a million in a minute, a quarter of a millisecond each
 /// turn.
 constexpr quint32 reviewedPerTurn = 1024;
+/// On a slow or starved CPU, so many reviews could fill the whole turn, and leave no time for the replies of a scan.
+constexpr Milliseconds longestReviewPerTurn = turnInterval / 10;
 constexpr auto visibleRound = 1000ms;
 constexpr auto readAgainDelay = 500ms;
 /// With more keys waiting, imprecise deadlines are left to the round of known locks.
@@ -561,7 +563,7 @@ void LockVerifier::verifyInTurn()
     const quint32 slots = store.slotCount();
     // Reviewing a small table more than about twice per second only costs idle CPU time.
     const auto reviewed = quint32(2 * qint64(slots) * m_turnTimer.interval() / 1000 + 1);
-    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, reviewed)))
+    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, reviewed), longestReviewPerTurn))
         Q_EMIT changed();
     const double rate = m_budget.isLimited() ? m_budget.keysPerSecond() : unlimitedRate;
     const int keysPerTurn = std::max(1, int(rate / turnsPerSecond));
