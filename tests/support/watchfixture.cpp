@@ -85,11 +85,11 @@ WatchOptions WatchFixture::allKeys()
     return options;
 }
 
-void WatchFixture::watch(WatchOptions options, bool readOnly)
+void WatchFixture::watch(WatchOptions options, bool readOnly, const Clock& clock)
 {
     m_mirror = {};
-    m_engine
-        = std::make_unique<WatchEngine>(m_server->spec(), std::make_shared<CommandGate>(readOnly), std::move(options));
+    m_engine = std::make_unique<WatchEngine>(
+        m_server->spec(), std::make_shared<CommandGate>(readOnly), std::move(options), clock);
     m_engine->start();
 }
 

@@ -45,8 +45,8 @@ public:
     explicit WatchFixture(const SandboxServer::Options& options = {});
     ~WatchFixture();
 
-    /// Starts watching; by default all keys count as locks.
-    void watch(WatchOptions options = allKeys(), bool readOnly = false);
+    /// Starts watching; by default all keys count as locks. `clock` outlives the watch.
+    void watch(WatchOptions options = allKeys(), bool readOnly = false, const Clock& clock = SystemClock::instance());
     [[nodiscard]] static WatchOptions allKeys();
     [[nodiscard]] BlockingClient& client() { return *m_client; }
     [[nodiscard]] SandboxServer& server() { return *m_server; }
