@@ -200,11 +200,14 @@ void TranslationFilesTest::placeholdersAreKept()
 void TranslationFilesTest::mnemonicsAreKept()
 {
     static const QRegularExpression mnemonic(QStringLiteral("(?<!&)&([A-Za-z])"));
+    const auto mnemonicOf = [](const QString& text) { return mnemonic.match(text).captured(1).toUpper(); };
+    const auto hasMnemonic = [&mnemonicOf](const Message& message) { return !mnemonicOf(message.source).isEmpty(); };
+    const QList<Message> all = readMessages(readText(translationFile(QStringLiteral("zh_CN"))));
+    QCOMPARE_GT(std::ranges::count_if(all, hasMnemonic), 50);
+
     QStringList names;
-    for (const QList<Message> all = readMessages(readText(translationFile(QStringLiteral("zh_CN"))));
-         const Message& message : all) {
-        if (mnemonic.match(message.source).captured(1).toUpper()
-            != mnemonic.match(message.translations.first()).captured(1).toUpper())
+    for (const Message& message : all) {
+        if (mnemonicOf(message.source) != mnemonicOf(message.translations.first()))
             names += message.name();
     }
     QVERIFY2(names.isEmpty(), qPrintable(names.join(QLatin1Char('\n'))));

@@ -636,7 +636,12 @@ void TestLockTracker::eachPlaceReviewsItsOwnHolds()
     m_clock.time += 60s;
     QVERIFY(here.reviewHolds(1024));
     QVERIFY(!elsewhere.reviewHolds(1024)); // it knows nothing of such names
-    QVERIFY(books.store->find(0, "k")->record().extras->doubts);
+
+    const LockDoubts* doubts = books.store->find(0, "k")->record().extras->doubts.get();
+    QVERIFY(doubts);
+    QCOMPARE(doubts->holdLength(), HoldLength::LongerThanPeers);
+    QCOMPARE(doubts->usualHolds, HoldHistory::fewestHolds);
+    QCOMPARE(Milliseconds(doubts->usualHoldMs), holds->usual("k")->limit);
 }
 
 void TestLockTracker::tooManyEventsAreCounted()
