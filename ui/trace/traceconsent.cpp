@@ -121,8 +121,9 @@ void TraceConsent::refresh()
     if (!isPreparing)
         m_focusFrom = nullptr;
     else if (isAsking && m_focusFrom && std::exchange(m_focusFrom, nullptr) == window()->focusWidget()) {
-        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the style would not mark the focus
         (m_start->isEnabled() ? static_cast<QWidget*>(m_start) : m_force)->setFocus(Qt::TabFocusReason);
+        // The style marks the focus only with this attribute, which setFocus() clears in Qt 6.12.
+        window()->setAttribute(Qt::WA_KeyboardFocusChange);
     }
 }
 

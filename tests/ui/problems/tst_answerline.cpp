@@ -39,6 +39,26 @@ namespace {
 
 constexpr int answerPatience = 30'000;
 
+/// QTest::mouseDClick() of Qt 6.4 gives both presses the same timestamp, which newer libraries take for two single
+/// clicks. Its other functions prevent a double click.
+void doubleClick(const QWidget& window, const QPoint& position)
+{
+    constexpr int stepMs = 10;
+    const auto send = [&](QEvent::Type type, Qt::MouseButtons held) {
+        QTest::lastMouseTimestamp += stepMs;
+        qt_handleMouseEvent(window.windowHandle(), position, window.mapToGlobal(position), held, Qt::LeftButton, type,
+            Qt::NoModifier, QTest::lastMouseTimestamp);
+    };
+    for (int click = 0; click < 2; ++click) {
+        send(QEvent::MouseButtonPress, Qt::LeftButton);
+        send(QEvent::MouseButtonRelease, Qt::NoButton);
+    }
+
+    // The next click must not continue this one.
+    QTest::lastMouseTimestamp += QTest::mouseDoubleClickInterval;
+    QCoreApplication::processEvents();
+}
+
 /// Notes where the list's rows begin, whenever they are painted.
 class ListEdgeWatch final : public QObject {
 public:
@@ -279,10 +299,10 @@ void AnswerLineTest::aSecondClickDoesNotFallThroughAButton()
     const QSignalSpy clicks(&rows, &QListWidget::clicked);
     const QSignalSpy doubleClicks(&rows, &QListWidget::doubleClicked);
     const QPoint row = rows.viewport()->mapTo(window.shell.get(), rows.visualItemRect(rows.item(0)).center());
-    QTest::mouseDClick(window.shell->windowHandle(), Qt::LeftButton, {}, row);
+    doubleClick(*window.shell, row);
     QVERIFY(start.isHidden() && rows.selectedItems().isEmpty() && clicks.isEmpty() && doubleClicks.isEmpty());
 
-    QTest::mouseDClick(window.shell->windowHandle(), Qt::LeftButton, {}, row);
+    doubleClick(*window.shell, row);
     QCOMPARE(doubleClicks.size(), 1);
 }
 
@@ -308,7 +328,7 @@ void AnswerLineTest::aSlowWorkerIsNotedAndNamedWhileTheButtonsStay()
 
     // The button vanishes with the first click, and the second must not open the lock's page.
     const QPoint diagnose = line->mapTo(line->window(), placeOf(u"diagnoseAnswer"_s).center());
-    QTest::mouseDClick(line->window()->windowHandle(), Qt::LeftButton, {}, diagnose);
+    doubleClick(*line->window(), diagnose);
     QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
     QVERIFY(line->isVisible() && !window.visible("storyPage"));
     flow->cancel();

@@ -321,6 +321,7 @@ void ThemeTest::theFocusIsVisible()
         control->clearFocus();
         const QImage resting = control->grab().toImage();
         control->setFocus(Qt::TabFocusReason);
+        window.setAttribute(Qt::WA_KeyboardFocusChange); // as the Tab key does; setFocus() clears it in Qt 6.12
         QVERIFY2(control->grab().toImage() != resting, control->metaObject()->className());
     }
 }
