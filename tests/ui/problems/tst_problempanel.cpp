@@ -12,7 +12,6 @@
 #include "locks/evidence/holdevidence.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
-#include "locktable/trendsampler.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/release/acttext.h"
@@ -27,10 +26,9 @@
 #include "trace/tracefindingcard.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
-#include "ui/renewedrelease.h"
+#include "ui/problems/visiblenames.h"
 #include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
-#include "ui/tabinshell.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -45,7 +43,6 @@
 #include <QUuid>
 
 #include <QComboBox>
-#include <QStatusBar>
 #include <deque>
 
 using namespace Qt::StringLiterals;
@@ -104,16 +101,6 @@ QToolButton* actionIn(const QWidget* place, const char* name)
     return place->findChild<QToolButton*>(QString::fromLatin1(name));
 }
 
-QString namesIn(const QWidget& place)
-{
-    QStringList texts;
-    for (const QWidget* widget : place.findChildren<QWidget*>()) {
-        if (widget->isVisible())
-            texts << widget->accessibleName() << widget->toolTip() << widget->property("text").toString();
-    }
-    return texts.join(u'\n');
-}
-
 } // namespace
 
 /// One incident on a production server, from the diagnosis to the release. The functions build on each other.
@@ -141,11 +128,6 @@ private Q_SLOTS:
     void theExportedTimelineHasReleasedLocks();
     void theFocusFollowsItsProblem();
     void anOldFindingSparesTheNextHolder();
-    void aHealthyServerIsOneLine();
-    void anOldSilentHoldIsALead();
-    void theWindowKnowsTheAgeThatACommandSaw();
-    void onlyAStuckLockOffersARelease();
-    void theDemoDiagnosesItself();
 
 private:
     [[nodiscard]] ProblemLine* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
@@ -594,153 +576,6 @@ void ProblemPanelTest::anOldFindingSparesTheNextHolder()
     actionIn(*card, "releaseLocks")->click();
     QVERIFY(!dialog());
     QVERIFY(visibleText(*m_tab).contains(u"The holder has changed since the trace."));
-}
-
-void ProblemPanelTest::aHealthyServerIsOneLine()
-{
-    m_server->cli.ask({ "SET", "lock:orders:1", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
-    const ShellFixture other;
-    const DeploymentTab* tab = other.shell->openAddress({ m_server->cli.server().spec() });
-    QTRY_COMPARE_WITH_TIMEOUT(tab->model()->rowCount(), 1, incidentPatience);
-    const AnswerLine* panel = answerOf(*tab);
-    QTRY_VERIFY2_WITH_TIMEOUT(namesIn(*panel).contains(u"Checking…"), qPrintable(namesIn(*panel)), incidentPatience);
-    QVERIFY(panel->height() < 3 * panel->fontMetrics().height());
-    keepPicture(*other.shell, u"problems-none"_s);
-
-    // Without a trace, the Overview cannot know that there is no deadlock.
-    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, incidentPatience);
-    QVERIFY(tab->summary().tally.state != ProblemTally::State::Complete && panel->tone() == Tone::Neutral);
-    tab->findChild<DiagnoseQuestion*>()->diagnoseNow();
-    auto* trace = tab->findChild<TraceFlow*>();
-    QTRY_VERIFY_WITH_TIMEOUT(trace->report() && trace->report()->durationMs > 2000, incidentPatience);
-    QVERIFY(trace->request().duration == std::chrono::seconds(70));
-    trace->finishEarly();
-    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().tally.state, ProblemTally::State::Complete, incidentPatience);
-    QVERIFY2(panel->accessibleName().startsWith(u"No problems found"), qPrintable(panel->accessibleName()));
-    QCOMPARE(panel->tone(), Tone::Positive);
-}
-
-void ProblemPanelTest::anOldSilentHoldIsALead()
-{
-    TraceFixture server(cliPath());
-    server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
-    const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
-    server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10800" });
-    const ShellFixture other;
-    const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(QRegularExpression(u"Worth checking\nlock:cron:export\n.*\nheld ≥ 3 h"_s)),
-        qPrintable(spokenProblems(*tab)), incidentPatience);
-    QVERIFY(!namesIn(*tab).contains(u"No problems found"));
-    keepPicture(*other.shell, u"problems-lead"_s);
-
-    const QByteArray longKey = "lock:" + QByteArray(400, 'w');
-    TraceFixture unread(cliPath()); // a watch resets the idle time
-    unread.client.run({ "RESTORE", longKey, "64800000", dump, "IDLETIME", "20000" });
-    const ShellFixture small;
-    small.shell->resize(800, 480);
-    tab = small.shell->openAddress({ unread.server->spec() });
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(u"Worth checking\nlock:www"), qPrintable(spokenProblems(*tab)), incidentPatience);
-    keepPicture(*small.shell, u"problems-lead-small"_s);
-}
-
-void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
-{
-    TraceFixture server(cliPath());
-    server.client.run({ "SET", "lock:cron:export", "7f9c2ba4e88f827d616045507605853e" });
-    const QByteArray dump = server.client.run({ "DUMP", "lock:cron:export" }).text;
-    server.client.run({ "RESTORE", "lock:cron:export", "64800000", dump, "REPLACE", "IDLETIME", "10900" });
-    const ShellFixture other;
-    server.cli.setEnvironment(u"XDG_DATA_HOME"_s, qEnvironmentVariable("XDG_DATA_HOME"));
-    QCOMPARE(server.cli.run({ u"list"_s }).status, 0);
-    server.client.run({ "SET", "lock:cron:export", "another", "NX" }); // a refusal resets the idle time
-    const DeploymentTab* tab = other.shell->openAddress({ server.server->tcpSpec() });
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(u"held ≥ 3 h"), qPrintable(spokenProblems(*tab)), incidentPatience);
-}
-
-void ProblemPanelTest::onlyAStuckLockOffersARelease()
-{
-    TraceFixture server(cliPath(), { u"--min-replicas-to-write"_s, u"1"_s });
-    const ShellFixture other;
-    const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
-    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);
-    const ProblemLine* failing = problemRowOf(*tab, ProblemKind::Failing);
-    QVERIFY(spokenText(failing).contains(u"refuses writes"));
-    QCOMPARE(failing->cells().buttonText, u"History"_s);
-}
-
-void ProblemPanelTest::theDemoDiagnosesItself()
-{
-    m_fixture->shell->hide();
-    Settings settings = Settings::inMemory();
-    TabInShell host(
-        [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
-            DeploymentOptions options;
-            options.specs = choice.masters();
-            options.auditFile = m_server->cli.auditFile();
-            options.hasWindow = true;
-            WatchSession::configure(options.watch);
-            return LiveDeployment::create(options).transform(
-                [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
-        },
-        settings);
-    host.window.connectTo({ *parseConnectionUri(u"sandbox:?workload=demo"_s), false, {} });
-    const auto says = [&host](QStringView text) {
-        return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
-    QVERIFY(allText(*host.window.statusBar()).contains(u"This demo has"));
-    // Besides the job that runs twice, everything else is healthy.
-    const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
-    const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(report.problems, isOfJob), 3 * incidentPatience); // once a minute
-    // The demo's random traffic can keep a verdict open until the diagnosis has used all of its time.
-    host.window.findChild<TraceFlow*>()->finishEarly();
-    QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
-    const auto isCurrentOfJob = [&isOfJob](const Problem& problem) { return problem.isCurrent() && isOfJob(problem); };
-    QTRY_COMPARE_WITH_TIMEOUT(host.window.summary().tally.problems,
-        1 + std::ranges::count_if(report.problems, isCurrentOfJob), incidentPatience);
-    const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
-    QVERIFY(std::ranges::count(trends.groups(), Urgency::None, &GroupTrend::urgency) >= 8);
-    QVERIFY(trends.currentRate().value_or(0) > 1);
-    if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
-        QTRY_VERIFY_WITH_TIMEOUT(trends.totals().size() >= 115, 3 * incidentPatience);
-    for (const GroupTrend& group : trends.groups()) {
-        QVERIFY2(group.name().startsWith("lock:account:") || group.name() == "lock:cron:monthlyReport"
-                || group.urgency < Urgency::Warning,
-            group.name().constData());
-    }
-    keepPicture(host.shell, u"lockscope-light"_s); // the README's picture
-    QVERIFY(triggerRowAction(host.window, problemRowOf(host.window, ProblemKind::Deadlock), u"History"_s));
-    const QWidget* trace = host.window.findChild<StoryPage*>();
-    QTRY_VERIFY(trace->findChild<StoryView*>()->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(namesIn(*trace).contains(u"transfer-a"), incidentPatience);
-    QCoreApplication::processEvents(); // the page is laid out
-    keepPicture(host.shell, u"trace"_s); // the manual's picture
-
-    // The port that gave the clients their addresses is closed, and suggested commands need no password.
-    BlockingClient client(host.window.status().nodeName(0));
-    QVERIFY(client.run({ "INFO", "server" }).text.contains("tcp_port:0\r"));
-
-    // The release of one lock resolves the demo's deadlock. Its holder cannot renew it.
-    host.window.pages().open(ActionId::FocusTable);
-    problemsOf(host.window)->showLine(problemsOf(host.window)->row(problemRowOf(host.window, ProblemKind::Deadlock)));
-    QCOMPARE(host.window.view()->selectedLocks().size(), 2);
-    host.shell.findChild<QToolButton*>(u"forceReleaseTool"_s)->click();
-    ForceReleaseDialog* release = host.window.forceRelease()->dialog();
-    QVERIFY(release);
-    const QByteArray released = release->review().at(0).seen.key;
-    release->findChild<QLineEdit*>()->setText(u"break the deadlock"_s);
-    QVERIFY(releaseRenewedHold(release, incidentPatience));
-
-    // The other side must not be the target of the next release.
-    for (const LockRecord& lock : host.window.view()->selectedLocks())
-        QCOMPARE(lock.key, released);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        client.run({ "EXISTS", "lock:account:alice", "lock:account:bob" }).number, 0, incidentPatience);
-    m_fixture->shell->show();
 }
 
 } // namespace lockscope
