@@ -16,8 +16,8 @@ namespace {
 constexpr auto expiryTolerance = 20ms;
 /// Held locks are counted by pattern from this age on, well before the first of them can be suspected.
 constexpr auto shortestCountedHold = 2s;
-/// A review with a time limit reads the clock once for this many slots.
-constexpr quint32 slotsPerClockRead = 32;
+/// A review with a time limit reads the clock once for this many holds.
+constexpr quint32 holdsPerClockRead = 8;
 
 /// A scheduler keeps its lock for a while after the job and lets it expire, so that expiry ends a normal hold.
 bool isKeptAfterJob(const LockRecord& record)
@@ -75,20 +75,28 @@ bool HoldReviewer::review(WatchedPlace place, quint32 count, std::optional<Milli
     const quint32 mostChanges = count < slots ? mostChangesPerPart : slots;
     quint32 changes = 0;
     const SteadyTime now = m_clock.now();
-    for (quint32 looked = 0; looked < std::min(slots, count) && changes < mostChanges; ++looked) {
-        const bool checksTime = timeLimit && looked > 0 && looked % slotsPerClockRead == 0;
-        if (checksTime && m_clock.now() - now >= *timeLimit)
-            break;
+    quint32 locksOfAllPlaces = 0;
+    quint32 locksOfPlace = 0;
+    const auto hasUsedItsTime = [&] {
+        const bool readsClock = timeLimit && locksOfPlace % holdsPerClockRead == 0;
+        return readsClock && (m_clock.now() - now) * locksOfAllPlaces >= *timeLimit * locksOfPlace;
+    };
 
+    for (quint32 looked = 0; looked < std::min(slots, count) && changes < mostChanges; ++looked) {
         m_reviewed = (m_reviewed + 1) % slots;
         if (m_reviewed == 0)
             m_heldByPattern = std::exchange(m_heldInRound, {});
         m_store.prefetch(m_reviewed + LockStore::prefetchDistance);
         LockStore::Slot& slot = m_store.slot(m_reviewed);
+        locksOfAllPlaces += slot.alive ? 1 : 0;
         if (!place.owns(slot) || slot.record().state == LockState::Stale)
             continue;
+
+        ++locksOfPlace;
         const bool isRestored = restoreAge(slot);
         changes += reviewHold(slot, now) || isRestored ? 1 : 0;
+        if (hasUsedItsTime())
+            break;
     }
     return changes > 0;
 }
