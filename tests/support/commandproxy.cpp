@@ -68,7 +68,10 @@ private:
             ++m_proxy.m_seen[name];
             const auto& rules = m_proxy.m_rules;
             const auto rule = rules.contains(name) ? rules.find(name) : rules.find(word);
-            if (rule == rules.end()) {
+            const bool asksFrozenTtl = name == "PTTL" && m_proxy.m_frozenTtlsMs.contains(words.value(1));
+            if (asksFrozenTtl) {
+                m_client->write(':' + QByteArray::number(m_proxy.m_frozenTtlsMs.value(words.at(1))) + "\r\n");
+            } else if (rule == rules.end()) {
                 m_isSubscribed = m_isSubscribed || name.endsWith("SUBSCRIBE");
                 m_isWaiting = !m_isSubscribed;
                 m_server.write(command.wire());

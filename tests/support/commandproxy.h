@@ -32,6 +32,8 @@ public:
     void refuse(const QByteArray& command, const QByteArray& error) { m_rules.insert(command, error); }
     /// Puts this Lua before the text of every EVAL, which can imitate another server's rules for scripts.
     void prefixScripts(const QByteArray& lua) { m_scriptPrefix = lua; }
+    /// Replies to each PTTL of this key itself, as if the server's clock stood still.
+    void freezeTtl(const QByteArray& key, qint64 ttlMs) { m_frozenTtlsMs.insert(key, ttlMs); }
     void allow(const QByteArray& command) { m_rules.remove(command); }
 
     [[nodiscard]] ConnectionSpec spec() const;
@@ -49,6 +51,7 @@ private:
     std::vector<std::unique_ptr<Link>> m_links;
     QHash<QByteArray, QByteArray> m_rules; ///< an empty error: the connection is closed
     QHash<QByteArray, int> m_seen;
+    QHash<QByteArray, qint64> m_frozenTtlsMs;
     QByteArray m_scriptPrefix;
     int m_connectionsSeen = 0;
 };

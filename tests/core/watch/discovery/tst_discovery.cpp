@@ -8,6 +8,7 @@
 #include "support/await.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
+#include "support/commandproxy.h"
 #include "support/familyfixture.h"
 #include "support/steppedclock.h"
 #include "support/testsupport.h"
@@ -27,6 +28,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void locksOfManyFamiliesAreFoundAmongOtherKeys();
+    void locksWithTheirDefaultTtlsAreFound();
     void fewLocksAreFoundBehindManyKeys();
     void itFollowsTheServer();
     void anEmptyDatabaseIsComplete();
@@ -40,12 +42,23 @@ private Q_SLOTS:
     void theEndOfTheDeploymentEndsIt();
 
 private:
-    [[nodiscard]] std::unique_ptr<LiveDeployment> open(Pace pace = Pace::Full);
+    struct WrittenLock {
+        QByteArray key;
+        QByteArray family;
+        qint64 defaultTtlMs = 0;
+    };
+
+    [[nodiscard]] std::unique_ptr<LiveDeployment> open(Pace pace = Pace::Full, int verifyRate = defaultVerifyRate);
+    /// A discovery of 20,000 keys then takes longer than the test may, so only the test can end it.
+    [[nodiscard]] std::unique_ptr<LiveDeployment> openSlow() { return open(Pace::Gentle, 40); }
     [[nodiscard]] Result<DiscoveryReport> discover(const DiscoveryOptions& options = {});
     BlockingClient::Answer ask(const QList<QByteArray>& arguments) { return m_client->run(arguments); }
     void writeMany(const QByteArray& prefix, int count);
-    /// The first case of a fixture; answers what it expects.
-    [[nodiscard]] std::vector<ExpectedLock> writeFixture(const QString& name);
+    /// Writes the first case of a fixture, and returns its locks. They have no TTL, because a default TTL could end
+    /// before a slow machine has searched.
+    [[nodiscard]] std::vector<WrittenLock> writeFixture(const QString& name);
+    /// Writes the fixtures of several libraries. Empty if one of them has no lock.
+    [[nodiscard]] std::vector<WrittenLock> writeLibraryLocks();
 
     std::unique_ptr<SandboxServer> m_server;
     std::unique_ptr<BlockingClient> m_client;
@@ -55,6 +68,8 @@ private:
 namespace {
 
 const QByteArray redsyncToken = "rQ7uY3Jt8m0fQ2xJxv1bLg==";
+/// At full pace, a reply waits behind thousands of others, which a sanitized build needs many seconds to handle.
+constexpr Milliseconds discoveryCommandTimeout = 1h;
 
 const PatternProposal* proposalFor(const DiscoveryReport& report, const QByteArray& key, const QByteArray& family)
 {
@@ -89,15 +104,15 @@ void DiscoveryTest::init()
     m_spec = m_server->spec();
 }
 
-std::unique_ptr<LiveDeployment> DiscoveryTest::open(Pace pace)
+std::unique_ptr<LiveDeployment> DiscoveryTest::open(Pace pace, int verifyRate)
 {
     DeploymentOptions options;
     options.specs = { m_spec };
     options.watchLocks = false;
     options.readOnly = true;
     options.watch.pace = pace;
-    // At full pace, a reply waits behind thousands of others, which a sanitized build needs many seconds to handle.
-    options.watch.commandTimeout = 60s;
+    options.watch.verifyRate = verifyRate;
+    options.watch.commandTimeout = discoveryCommandTimeout;
     auto deployment = LiveDeployment::create(options);
     if (!deployment)
         return nullptr;
@@ -120,7 +135,7 @@ void DiscoveryTest::writeMany(const QByteArray& prefix, int count)
         m_client->read();
 }
 
-std::vector<ExpectedLock> DiscoveryTest::writeFixture(const QString& name)
+std::vector<DiscoveryTest::WrittenLock> DiscoveryTest::writeFixture(const QString& name)
 {
     QFile file(sourceDir("/tests/core/families/fixtures/") + name);
     if (!file.open(QIODevice::ReadOnly))
@@ -128,23 +143,44 @@ std::vector<ExpectedLock> DiscoveryTest::writeFixture(const QString& name)
     const FixtureFile fixture = parseFixture(name, file.readAll());
     if (fixture.cases.isEmpty())
         return {};
+
+    // No key expires within a transaction.
     const FamilyCase& first = fixture.cases.first();
+    ask({ "MULTI" });
     for (const QByteArrayList& words : first.commands)
         ask(words);
-    // The libraries' default TTLs can end before a slow machine has searched.
-    for (const ExpectedLock& lock : first.locks)
-        ask({ "PEXPIRE", lock.key, "600000" });
-    return { first.locks.begin(), first.locks.end() };
+    for (const ExpectedLock& lock : first.locks) {
+        ask({ "PTTL", lock.key });
+        ask({ "PERSIST", lock.key });
+    }
+    const QList<BlockingClient::Answer> replies = ask({ "EXEC" }).items;
+
+    std::vector<WrittenLock> locks;
+    for (const ExpectedLock& lock : first.locks) {
+        const qsizetype ttlReply = first.commands.size() + 2 * std::ssize(locks);
+        locks.push_back({ lock.key, lock.family, replies.value(ttlReply).number });
+    }
+    return locks;
+}
+
+std::vector<DiscoveryTest::WrittenLock> DiscoveryTest::writeLibraryLocks()
+{
+    std::vector<WrittenLock> locks;
+    for (const char* name : { "redisson.txt", "bullmq.txt", "shedlock.txt", "rq.txt", "redsync.txt" }) {
+        const std::vector<WrittenLock> written = writeFixture(QString::fromLatin1(name));
+        if (written.empty())
+            return {};
+        locks.insert(locks.end(), written.begin(), written.end());
+    }
+    return locks;
 }
 
 void DiscoveryTest::locksOfManyFamiliesAreFoundAmongOtherKeys()
 {
-    std::vector<ExpectedLock> expected;
-    for (const char* name : { "redisson.txt", "bullmq.txt", "shedlock.txt", "rq.txt", "redsync.txt" }) {
-        const std::vector<ExpectedLock> written = writeFixture(QString::fromLatin1(name));
-        QVERIFY2(!written.empty(), name);
-        expected.insert(expected.end(), written.begin(), written.end());
-    }
+    const std::vector<WrittenLock> expected = writeLibraryLocks();
+    QVERIFY(!expected.empty());
+    for (const WrittenLock& lock : expected)
+        ask({ "PEXPIRE", lock.key, "600000" });
     for (int i = 0; i < 30; ++i)
         ask({ "SET", "billing:" + QByteArray::number(i) + ":lock", redsyncToken, "PX", "600000" });
     ask({ "SET", "billing:forgotten:lock", redsyncToken });
@@ -154,7 +190,7 @@ void DiscoveryTest::locksOfManyFamiliesAreFoundAmongOtherKeys()
 
     const Result<DiscoveryReport> report = discover();
     VERIFY_RESULT(report);
-    for (const ExpectedLock& lock : expected) {
+    for (const WrittenLock& lock : expected) {
         const PatternProposal* proposal = proposalFor(*report, lock.key, lock.family);
         const QByteArray message = lock.key + " is missing in\n" + described(*report);
         QVERIFY2(proposal, message.constData());
@@ -173,6 +209,32 @@ void DiscoveryTest::locksOfManyFamiliesAreFoundAmongOtherKeys()
     QVERIFY(report->server.completeness.keysScanned > 20'000);
     QCOMPARE(report->server.completeness.keysScanned, report->server.completeness.keysExpected);
     QVERIFY(!report->server.serverVersion.isEmpty());
+}
+
+void DiscoveryTest::locksWithTheirDefaultTtlsAreFound()
+{
+    const std::vector<WrittenLock> expected = writeLibraryLocks();
+    QVERIFY(!expected.empty());
+    const qint64 shortestTtlMs = std::ranges::min(expected, {}, &WrittenLock::defaultTtlMs).defaultTtlMs;
+    QVERIFY2(shortestTtlMs >= 0 && shortestTtlMs <= 8000, QByteArray::number(shortestTtlMs).constData());
+    writeMany("cache:page:", 20);
+
+    // Through the proxy, each lock seems to have been acquired a moment ago, however long the search takes.
+    CommandProxy proxy({ m_server->socketPath() });
+    for (const WrittenLock& lock : expected)
+        proxy.freezeTtl(lock.key, lock.defaultTtlMs);
+    m_spec = proxy.spec();
+
+    const Result<DiscoveryReport> report = discover();
+    VERIFY_RESULT(report);
+    for (const WrittenLock& lock : expected) {
+        const PatternProposal* proposal = proposalFor(*report, lock.key, lock.family);
+        const QByteArray message = lock.key + " in\n" + described(*report);
+        QVERIFY2(proposal, message.constData());
+        QVERIFY2(proposal->confidence >= 0.5F && proposal->noTtl == 0, message.constData());
+        QVERIFY2(!globMatches(proposal->match, "cache:page:1"), message.constData());
+    }
+    QVERIFY(report->server.completeness.complete);
 }
 
 void DiscoveryTest::fewLocksAreFoundBehindManyKeys()
@@ -210,9 +272,11 @@ void DiscoveryTest::itFollowsTheServer()
 
     DiscoveryOptions options;
     options.mostRead = keys;
+    WatchOptions watch;
+    watch.commandTimeout = discoveryCommandTimeout;
     std::optional<Result<DiscoveryReport>> report;
     QTestEventLoop loop; // unlike qWaitFor(), it does not sleep between batches
-    Discovery discovery(m_spec, std::make_shared<const CommandGate>(), options, WatchOptions(), clock);
+    Discovery discovery(m_spec, std::make_shared<const CommandGate>(), options, watch, clock);
     discovery.start([&report, &loop](Result<DiscoveryReport> result) {
         report = std::move(result);
         loop.exitLoop();
@@ -312,7 +376,7 @@ void DiscoveryTest::noServerIsAnError()
 void DiscoveryTest::aSecondLookEndsTheFirst()
 {
     writeMany("cache:", 20'000);
-    const auto deployment = open(Pace::Gentle);
+    const auto deployment = openSlow();
     const auto first = deployment->discover({});
     DiscoveryOptions quick;
     quick.mostScanned = 10;
@@ -326,7 +390,7 @@ void DiscoveryTest::aSecondLookEndsTheFirst()
 void DiscoveryTest::itCanBeCancelled()
 {
     writeMany("cache:", 20'000);
-    const auto deployment = open(Pace::Gentle);
+    const auto deployment = openSlow();
     const auto future = deployment->discover({});
     deployment->cancelDiscovery();
     const Result<DiscoveryReport> report = await(future);
@@ -340,7 +404,7 @@ void DiscoveryTest::itCanBeCancelled()
 void DiscoveryTest::theEndOfTheDeploymentEndsIt()
 {
     writeMany("cache:", 20'000);
-    auto deployment = open(Pace::Gentle);
+    auto deployment = openSlow();
     const auto future = deployment->discover({});
     deployment.reset();
     QVERIFY(future.isFinished());
