@@ -75,6 +75,8 @@ bool HoldReviewer::review(WatchedPlace place, quint32 count, std::optional<Milli
     const quint32 mostChanges = count < slots ? mostChangesPerPart : slots;
     quint32 changes = 0;
     const SteadyTime now = m_clock.now();
+
+    // The places of a store run in one thread, so they share the time limit in proportion to their locks.
     quint32 locksOfAllPlaces = 0;
     quint32 locksOfPlace = 0;
     const auto hasUsedItsTime = [&] {

@@ -18,9 +18,8 @@ public:
     /// Whether holds are learned in a private history instead of the shared one.
     void setLearnsAlone(bool isAlone) { m_learnsAlone = isAlone; }
     void noteEnding(const LockRecord& record, const HoldEnding& ending, SteadyTime end);
-    /// Reviews the locks of `place` in the next `count` slots. True if a record has changed. The places of a store
-    /// share `timeLimit` in proportion to their locks. A call reviews at least a few locks, and the next call continues
-    /// where it has stopped.
+    /// Reviews the locks of `place` in the next `count` slots. After `timeLimit`, it leaves the remaining slots to the
+    /// next call, but it always reviews a few. True if a record has changed.
     bool review(WatchedPlace place, quint32 count, std::optional<Milliseconds> timeLimit = {});
     /// Reviews all locks of `place` at once, for a single scan.
     void reviewAll(WatchedPlace place);
