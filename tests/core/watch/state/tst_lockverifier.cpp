@@ -1,14 +1,52 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
+#include "support/steppedclock.h"
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
+#include "watch/holds/holdhistory.h"
 #include "watch/state/lockverifier.h"
 #include "watch/watchengine.h"
 
 using namespace lockscope;
 using namespace std::chrono_literals;
+
+namespace {
+
+/// Stands for a CPU on which the work between two reads of the clock takes `workTime`.
+class BusyCpuClock final : public Clock {
+public:
+    [[nodiscard]] SteadyTime now() const override
+    {
+        stepped.advance(workTime);
+        return stepped.now();
+    }
+    [[nodiscard]] QDateTime wallNow() const override { return stepped.wallNow(); }
+
+    mutable SteppedClock stepped;
+    std::chrono::microseconds workTime {};
+};
+
+void addHold(LockTracker& tracker, const Clock& clock, int number)
+{
+    KeyReading reading;
+    reading.outcome = KeyReading::Outcome::Present;
+    reading.sample.key = "lock:job:" + QByteArray::number(number);
+    reading.sample.value = "7f9c2ba4e88f827d616045507605" + QByteArray::number(1000 + number);
+    reading.sample.ttlMs = 3'600'000;
+    reading.sentAt = reading.receivedAt = clock.now();
+    tracker.apply(reading, {});
+}
+
+qsizetype takeChangedLocks(LockTracker& tracker)
+{
+    LockDelta delta;
+    tracker.store().takeChanges(delta);
+    return std::ssize(delta.changed);
+}
+
+} // namespace
 
 /// What becomes of a known lock when the server answers late, or cannot tell of it.
 class LockVerifierTest : public QObject {
@@ -19,6 +57,8 @@ private Q_SLOTS:
     void aDelayedDeadlineIsMeasuredAgain_data();
     void aDelayedDeadlineIsMeasuredAgain();
     void aSlowLinkIsNotAskedInVain();
+    void aReviewLeavesTimeForOtherWork_data();
+    void aReviewLeavesTimeForOtherWork();
 };
 
 void LockVerifierTest::aRefusalMakesItStale_data()
@@ -137,6 +177,52 @@ void LockVerifierTest::aSlowLinkIsNotAskedInVain()
     while (imprecise.takeImprovable(1ms))
         ++kept;
     QCOMPARE(kept, ImpreciseDeadlines::mostKeys - 1);
+}
+
+void LockVerifierTest::aReviewLeavesTimeForOtherWork_data()
+{
+    QTest::addColumn<int>("workUs");
+    QTest::addColumn<int>("places");
+    QTest::addColumn<int>("mostPerTurn");
+
+    // Without a limit, a turn looks at 121 of the 1,200 slots. The review reads the clock after every eight holds.
+    QTest::newRow("fast CPU") << 0 << 1 << 121;
+    QTest::newRow("slow CPU") << 1000 << 1 << 40;
+    QTest::newRow("slow CPU, one of three places") << 1000 << 3 << 16;
+    QTest::newRow("starved CPU") << 100'000 << 3 << 8;
+}
+
+void LockVerifierTest::aReviewLeavesTimeForOtherWork()
+{
+    QFETCH(const int, workUs);
+    QFETCH(const int, places);
+    QFETCH(const int, mostPerTurn);
+    constexpr int locks = 1200;
+
+    BusyCpuClock clock;
+    const WatchedLocks books;
+    const auto holds = std::make_shared<HoldHistory>();
+    for (int i = 0; i < 300; ++i)
+        holds->note("lock:job:1", 500ms);
+    LockTracker tracker(clock, { .holds = holds }, books);
+    LockTracker otherPlaces(clock, { .holds = holds }, books);
+    otherPlaces.setPlace(1, 0);
+    for (int number = 0; number < locks; ++number)
+        addHold(number % places == 0 ? tracker : otherPlaces, clock, number);
+    QCOMPARE(takeChangedLocks(tracker), locks);
+
+    // Each hold is now overdue, so each review changes a lock. The connection stays closed, and nothing is read.
+    clock.stepped.advance(10min);
+    clock.workTime = std::chrono::microseconds(workUs);
+    const ScriptedServer server;
+    Connection connection(server.spec(), openGate(true));
+    LockVerifier verifier(connection, clock, tracker, {});
+    QList<qsizetype> reviewedByTurn;
+    connect(&verifier, &LockVerifier::changed, this, [&] { reviewedByTurn += takeChangedLocks(tracker); });
+    verifier.start();
+
+    QTRY_COMPARE(std::ranges::fold_left(reviewedByTurn, qsizetype(0), std::plus()), locks / places);
+    QCOMPARE(std::ranges::max(reviewedByTurn), mostPerTurn);
 }
 
 QTEST_GUILESS_MAIN(LockVerifierTest)
