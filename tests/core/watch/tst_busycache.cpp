@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/waiterreader.h"
 #include "locks/status/coverage.h"
+#include "redis/link/linkoptions.h"
 #include "support/commandcalls.h"
 #include "support/connectionsupport.h"
 #include "support/scriptedserver.h"
 #include "support/steppedclock.h"
+#include "support/steppedwatch.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 #include "watch/state/lockverifier.h"
-
-#include <QElapsedTimer>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -73,6 +73,7 @@ public:
     [[nodiscard]] bool drain()
     {
         const auto isDrained = [this] {
+            server.run({ "PING" }); // or a slow server would make the reads seem long, and the verifier repeat them
             clock.advance(1ms);
             return verifier.queue().backlog() == 0 && !verifier.lossCheck().isDeferring();
         };
@@ -91,7 +92,7 @@ private:
 public:
     WatchFixture server;
     SteppedClock clock;
-    Connection connection { server.server().spec(), openGate(true) };
+    Connection connection { server.server().spec(), openGate(true), linkOptions("lockscope", Milliseconds(patience)) };
     LockTracker tracker { clock, {} };
     LockVerifier verifier;
 };
@@ -114,6 +115,24 @@ void writeCache(WatchFixture& fixture, int first, int last, int locks = 0)
                               "redis.call('HSET', key, ARGV[4], 1) redis.call('EXPIRE', key, 600) end";
     fixture.run({ "EVAL", script, "0", QByteArray::number(first), QByteArray::number(last), QByteArray::number(locks),
         holder });
+}
+
+/// Starts the watch, and lets its first scan seem so long that the next one is due only after two minutes. A regular
+/// scan that comes across a lock reads its whole group, and so would do the work of the catch-up.
+[[nodiscard]] bool scanOnce(SteppedWatch& watch, const WatchOptions& options)
+{
+    watch.start(options);
+
+    quint32 latestScan = 0;
+    const auto hasScanned = [&] {
+        const Completeness progress = watch.status().completeness;
+        const bool hasJustBegun = std::exchange(latestScan, progress.pass) != progress.pass;
+        watch.skip(hasJustBegun ? 12s : 0s);
+        if (progress.keysScanned > 0)
+            watch.step();
+        return progress.complete && !progress.passRunning;
+    };
+    return QTest::qWaitFor(hasScanned, patience);
 }
 
 } // namespace
@@ -158,7 +177,7 @@ void BusyCacheTest::ordinaryLocksAreReadAheadOfTheFlood()
     rig.flood(5000);
     rig.writeHash("settlement-eu", holder, "1");
     rig.writeString("billing-run", "7d0c3e5a-5b8f-4c83-9f0e-2f6d1f1b7a10");
-    rig.server.run({ "EXPIRE", "billing-run", "30" });
+    rig.server.run({ "EXPIRE", "billing-run", "300" });
 
     // This allows about half as many reads as there are keys in the flood.
     for (int batch = 0; batch < 10; ++batch) {
@@ -431,36 +450,40 @@ void BusyCacheTest::onlyUnreadChangesStayDropped()
 void BusyCacheTest::heldLocksAmongCacheKeysAreFound()
 {
     constexpr int keys = 12'000;
-    WatchFixture fixture;
+    SteppedWatch watch;
+    WatchFixture& fixture = watch.fixture();
     writeCache(fixture, 1, keys);
     WatchOptions options;
     options.listen = ListenChoice::Tracking;
-    fixture.watch(options);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    const auto status = [&fixture] { return fixture.engine().status(); };
-    QVERIFY(coverageOf(status()).blindSpots().isEmpty());
+    QVERIFY(scanOnce(watch, options));
+    QVERIFY(coverageOf(watch.status()).blindSpots().isEmpty());
 
-    QTimer traffic;
-    connect(&traffic, &QTimer::timeout, this, [&fixture] { writeCache(fixture, 1, keys / 2); });
-    traffic.start(500);
-    QTRY_VERIFY_WITH_TIMEOUT(status().hasDroppedChanges, patience);
+    SteadyTime nextWrite = watch.now();
+    const auto statusUnderTraffic = [&] {
+        if (watch.now() >= nextWrite) {
+            writeCache(fixture, 1, keys / 2);
+            nextWrite += 500ms;
+        }
+        return watch.status();
+    };
+    QVERIFY(watch.stepUntil([&] { return statusUnderTraffic().hasDroppedChanges; }, 30s));
 
     fixture.run({ "CONFIG", "RESETSTAT" });
-    QElapsedTimer elapsed;
-    elapsed.start();
+    const SteadyTime start = watch.now();
     writeCache(fixture, 1, keys, hiddenLocks);
-    // The regular scan is postponed for two minutes.
-    QTRY_COMPARE_WITH_TIMEOUT(status().locks, quint64(hiddenLocks), 30'000);
+    QVERIFY(watch.stepUntil([&] { return statusUnderTraffic().locks == quint64(hiddenLocks); }, 30s));
     const int reads = commandCallsIn(fixture.run({ "INFO", "commandstats" }).text, "getrange");
-    QCOMPARE_LE(reads, int(usualVerifyRate * double(elapsed.elapsed() + 500) / 1000));
+    const std::chrono::duration<double> elapsed = watch.now() - start;
+    QCOMPARE_LE(reads, int(usualVerifyRate * (elapsed + 500ms).count()));
 
-    const Coverage coverage = coverageOf(status());
+    const Coverage coverage = coverageOf(watch.status());
     QVERIFY(coverage.has(BlindSpot::Kind::DroppedChanges) && coverage.isComplete());
 }
 
 void BusyCacheTest::catchingUpTouchesNoUnchangedKey()
 {
-    WatchFixture fixture;
+    SteppedWatch watch;
+    WatchFixture& fixture = watch.fixture();
     fixture.run({ "CONFIG", "SET", "maxmemory", "1gb" });
     fixture.run({ "CONFIG", "SET", "maxmemory-policy", "allkeys-lru" });
     fixture.run({ "EVAL",
@@ -481,20 +504,21 @@ void BusyCacheTest::catchingUpTouchesNoUnchangedKey()
     options.listen = ListenChoice::Tracking;
     options.pace = Pace::Full;
     options.backlogLimit = 500;
-    fixture.watch(options);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    QVERIFY(scanOnce(watch, options));
     const QByteArray touchedByFirstScan = touchedKeys();
     QVERIFY(!touchedByFirstScan.isEmpty() && touchedByFirstScan.toInt() < 100);
 
-    const auto status = [&fixture] { return fixture.engine().status(); };
     writeCache(fixture, 30'001, 31'000, hiddenLocks);
-    QTRY_COMPARE_WITH_TIMEOUT(status().locks, quint64(hiddenLocks), patience);
-    QVERIFY(status().eventsDeferred > 0);
-    QTRY_VERIFY_WITH_TIMEOUT(!status().hasDroppedChanges, patience);
+    QVERIFY(watch.stepUntil([&watch] { return watch.status().locks == quint64(hiddenLocks); }, 1min));
+    QVERIFY(watch.status().eventsDeferred > 0);
+    QVERIFY(watch.stepUntil([&watch] { return !watch.status().hasDroppedChanges; }, 1min));
 
-    // A scan reads the whole group of a lock that it has found itself.
-    const auto scans = status().completeness.pass;
-    QTRY_VERIFY_WITH_TIMEOUT(status().completeness.pass > scans && !status().completeness.passRunning, patience);
+    // A scan reads the whole group of a lock that it has found itself. A sudden growth of the database starts a scan.
+    const auto hasScannedAgain = [&watch, scans = watch.status().completeness.pass] {
+        return watch.status().completeness.pass > scans && !watch.status().completeness.passRunning;
+    };
+    fixture.run({ "EVAL", "for i = 1, 5000 do redis.call('SET', 'page:' .. i, 'some text') end", "0" });
+    QVERIFY(watch.stepUntil(hasScannedAgain, 1min));
     QCOMPARE(touchedKeys(), touchedByFirstScan);
 }
 

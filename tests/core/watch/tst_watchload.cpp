@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/watchengine.h"
 
+#include "support/steppedwatch.h"
 #include "support/structurefamilies.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 
-#include <QElapsedTimer>
 #include <QTimer>
 
 using namespace lockscope;
@@ -69,18 +69,18 @@ private:
 void TestWatchLoad::aPassKeepsWithinTheBudget()
 {
     constexpr int rate = 5000;
-    WatchFixture fixture;
+    SteppedWatch watch;
+    WatchFixture& fixture = watch.fixture();
     fill(fixture, 20'000);
     WatchOptions options = WatchFixture::allKeys();
     options.verifyRate = rate;
 
-    QElapsedTimer clock;
-    clock.start();
-    fixture.watch(options);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    const SteadyTime start = watch.now();
+    watch.start(options);
+    QVERIFY(watch.stepUntil([&fixture] { return fixture.isWhole(); }, Milliseconds(patience)));
 
-    // Load can only make the scan longer. bench_watchrates measures the peak rate.
-    QVERIFY2(clock.elapsed() >= 3500, QByteArray::number(clock.elapsed()).constData());
+    // bench_watchrates measures the peak rate.
+    QCOMPARE_GE((watch.now() - start) / 1ms, 3500);
     QCOMPARE(fixture.mirror().size(), 20'000);
     QVERIFY(fixture.engine().status().budgetKeysPerSecond > 0);
     QVERIFY(fixture.engine().status().budgetKeysPerSecond <= rate);
