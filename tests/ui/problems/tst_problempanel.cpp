@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/observation.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/translations.h"
@@ -26,6 +27,7 @@
 #include "trace/tracefindingcard.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
+#include "ui/problems/stagedincident.h"
 #include "ui/problems/visiblenames.h"
 #include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
@@ -43,7 +45,6 @@
 #include <QUuid>
 
 #include <QComboBox>
-#include <deque>
 
 using namespace Qt::StringLiterals;
 
@@ -52,49 +53,7 @@ namespace lockscope {
 namespace {
 
 constexpr int incidentPatience = 60'000;
-constexpr int stagedChunks = 30;
-
-/// A deadlock, a hung holder with five waiters, and abandoned locks, all with random tokens on a default server.
-class StagedIncident {
-public:
-    explicit StagedIncident(TraceFixture& server)
-    {
-        for (const char* name : { "transfer-a", "transfer-b", "billing-worker-1", "w2", "w3", "w4", "w5", "w6" }) {
-            m_clients.emplace_back(server.server->port()).run({ "CLIENT", "SETNAME", name });
-            m_tokens += QUuid::createUuid().toByteArray(QUuid::Id128);
-        }
-        for (size_t i = 0; i < held.size(); ++i)
-            m_clients[i].tryLock(held[i], m_tokens[qsizetype(i)]);
-        for (int i = 0; i < stagedChunks; ++i) {
-            const QByteArray setIdleKey
-                = "redis.call('set', KEYS[1], ARGV[1]) "
-                  "redis.call('restore', KEYS[1], 0, redis.call('dump', KEYS[1]), 'REPLACE', 'IDLETIME', 7200)";
-            server.client.run({ "EVAL", setIdleKey, "1", "lock:import:chunk:" + QByteArray::number(i),
-                QUuid::createUuid().toByteArray(QUuid::Id128) });
-        }
-        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
-        m_timer.start(200);
-    }
-
-private:
-    static constexpr std::array held { "lock:account:alice", "lock:account:bob", "lock:billing:run" };
-
-    void step()
-    {
-        for (size_t i = 0; m_steps % 10 == 0 && i < held.size(); ++i)
-            m_clients[i].renew(held[i], m_tokens[qsizetype(i)]);
-        ++m_steps;
-        m_clients[0].tryLock(held[1], m_tokens[0]);
-        m_clients[1].tryLock(held[0], m_tokens[1]);
-        for (size_t i = held.size(); i < m_clients.size(); ++i)
-            m_clients[i].tryLock(held[2], m_tokens[qsizetype(i)]);
-    }
-
-    std::deque<TracedApplication> m_clients;
-    QByteArrayList m_tokens;
-    QTimer m_timer;
-    int m_steps = 0;
-};
+constexpr int stagedChunks = StagedIncident::chunks;
 
 QToolButton* actionIn(const QWidget* place, const char* name)
 {
@@ -233,17 +192,20 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
     clickMainAction(*m_tab, findLine(*m_tab, offersDiagnose));
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QVERIFY(m_fixture->click("startTrace"));
-    QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        flow().report() && flow().report()->isFinal, interactiveDiagnosisDuration.count() + incidentPatience);
     QCOMPARE(m_server->monitorCalls(), 1);
     QVERIFY(!whileTracing->isEmpty() && whileTracing->filter(u"MONITOR was not used"_s).isEmpty());
     QTRY_VERIFY_WITH_TIMEOUT(
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 3, incidentPatience); // for the Overview
-    const QString deadlock = spokenText(row(ProblemKind::Deadlock));
-    QVERIFY2(deadlock.contains(u"transfer-a") && deadlock.contains(u"transfer-b"), qPrintable(deadlock));
-    QVERIFY2(deadlock.contains(u"2 clients wait for each other"), qPrintable(deadlock));
-    const QString blocking = spokenText(row(ProblemKind::Blocking));
-    QVERIFY2(blocking.contains(u"billing-worker-1") && blocking.contains(u"5 clients waiting"), qPrintable(blocking));
+
+    // The rows can appear before the window has assessed the final report.
+    const auto says = [this](ProblemKind kind, QStringView text) { return spokenText(row(kind)).contains(text); };
+    for (const QStringView text : { u"transfer-a", u"transfer-b", u"2 clients wait for each other" })
+        QTRY_VERIFY2(says(ProblemKind::Deadlock, text), qPrintable(spokenProblems(*m_tab)));
+    for (const QStringView text : { u"billing-worker-1", u"5 clients waiting" })
+        QTRY_VERIFY2(says(ProblemKind::Blocking, text), qPrintable(spokenProblems(*m_tab)));
     QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
     QCOMPARE(row(ProblemKind::Blocking)->tone(), Tone::Danger);
     QCOMPARE(row(ProblemKind::Blocking)->cells().buttonText, u"History"_s);
@@ -258,9 +220,9 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     const auto cell
         = [this](int line, LockColumn column) { return m_tab->model()->index(line, int(column)).data().toString(); };
     QTRY_COMPARE(cell(2, LockColumn::State), u"blocking"_s);
-    QCOMPARE(cell(0, LockColumn::State), u"deadlock"_s);
-    QCOMPARE(cell(3, LockColumn::State), u"abandoned"_s);
-    QVERIFY(cell(2, LockColumn::Owner).startsWith(u"billing-worker-1"));
+    QTRY_COMPARE(cell(0, LockColumn::State), u"deadlock"_s);
+    QTRY_COMPARE(cell(3, LockColumn::State), u"abandoned"_s);
+    QTRY_VERIFY(cell(2, LockColumn::Owner).startsWith(u"billing-worker-1"));
     QVERIFY(m_tab->view()->isColumnHidden(int(LockColumn::Family)));
     select(ProblemKind::Abandoned);
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
@@ -269,7 +231,7 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     const CardView* details = m_tab->details()->findChild<CardView*>();
     QTRY_COMPARE(details->card().verdict, u"Blocking"_s);
     QCOMPARE(details->card().fact(CardFact::Waiters).text, u"5"_s);
-    QVERIFY(details->card().fact(CardFact::Holder).note.startsWith(u"alive"));
+    QTRY_VERIFY(details->card().fact(CardFact::Holder).note.startsWith(u"alive"));
     QTRY_COMPARE(m_tab->view()->selectedLocks().size(), 1);
     keepPicture(*m_fixture->shell, u"problems-diagnosed"_s);
 }
@@ -314,6 +276,7 @@ void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
     question->findChild<QLineEdit*>()->setText(u"INC-1"_s);
     buttonIn(*question, u"Enable writes"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
+    QTRY_VERIFY2(visibleText(*dialog()).contains(u"is alive"), qPrintable(visibleText(*dialog())));
     const QString preview = visibleText(*dialog());
     QVERIFY2(preview.contains(u"billing-worker-1") && preview.count(u"is alive") == 1, qPrintable(preview));
     QCOMPARE(dialog()->entries().order.reason, u"INC-1"_s);
@@ -323,6 +286,12 @@ void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
 
 void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
 {
+    // After a renewal, the holder counts as alive for longest.
+    const int earlierRenewals = m_incident->renewals();
+    QTRY_VERIFY(m_incident->renewals() > earlierRenewals);
+    const auto noRenewals = m_incident->postponeRenewals();
+    QVERIFY(ShellFixture::settle(m_tab));
+
     for (const auto& [kind, advice] : { std::pair(ProblemKind::Blocking, u"restart the holder"_s),
              std::pair(ProblemKind::Deadlock, u"break the cycle"_s) }) {
         release(kind);
@@ -351,6 +320,7 @@ void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
 
 void ProblemPanelTest::aDeadlockOffersBothLocks()
 {
+    const auto noRenewals = m_incident->postponeRenewals();
     release(ProblemKind::Deadlock);
     dialog()->findChild<QLineEdit*>()->setText(u"INC-2"_s);
     const auto choice = [this](qsizetype index) { return dialog()->findChildren<QRadioButton*>().value(index); };
@@ -398,7 +368,7 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QCOMPARE(flow().step(), TraceFlow::Step::Idle); // the diagnosis already has the evidence
         QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().startsWith(problemKindTitle(kind)));
         const qint64 endMs = flow().reportStart().toMSecsSinceEpoch() + flow().report()->durationMs;
-        QVERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().endsWith(wallSecondText(endMs)));
+        QTRY_VERIFY(m_tab->findChild<TraceFindingCard*>()->accessibleName().endsWith(wallSecondText(endMs)));
         const LockChronicle& shown = m_tab->findChild<StoryView*>()->chronicle();
         QTRY_VERIFY2(shown.sentence.startsWith(problemKindTitle(kind)), qPrintable(shown.sentence));
         QVERIFY(std::ranges::any_of(shown.story,
