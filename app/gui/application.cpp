@@ -2,6 +2,7 @@
 #include "gui/application.h"
 
 #include "base/async/signalwatcher.h"
+#include "base/async/suspension.h"
 #include "base/platform/tuning.h"
 #include "base/text/argumentmask.h"
 #include "base/text/translations.h"
@@ -145,12 +146,12 @@ void beginWatching(ShellWindow& shell, const GuiOptions& options, const Connecti
 }
 
 /// Stops the process after every trace has disconnected: a server would buffer MONITOR output for a stopped reader.
-void suspendProcess(const ShellWindow& shell)
+void suspendAfterTraces(const ShellWindow& shell)
 {
     const auto pending = std::make_shared<int>(1);
     const auto disconnected = [pending] {
         if (--*pending == 0)
-            ::raise(SIGSTOP);
+            suspendProcess();
     };
     for (const DeploymentTab* tab : shell.tabs()) {
         ++*pending;
@@ -256,7 +257,7 @@ int runGui(int argc, char** argv)
     int endedBy = 0;
     SignalWatcher signalWatcher;
     signalWatcher.catchStops();
-    QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &shell, [&shell] { suspendProcess(shell); });
+    QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &shell, [&shell] { suspendAfterTraces(shell); });
     QObject::connect(&signalWatcher, &SignalWatcher::terminationRequested, qApp, [&](int signal) {
         if (std::exchange(endedBy, signal) != 0)
             return QCoreApplication::exit(); // somebody is in a hurry

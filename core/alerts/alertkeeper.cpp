@@ -346,6 +346,7 @@ void AlertKeeper::reloadSilences()
 void AlertKeeper::take(const LockDelta& delta)
 {
     tell(m_judge->take(delta, moment()));
+    send(m_ownFaults.take(delta.status, moment()));
     forward(delta.announcements.received);
     plan();
 }

@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "base/text/programtext.h"
 #include "errors/errortext.h"
+#include "locks/status/listentext.h"
 
 #include <algorithm>
 
@@ -44,7 +45,7 @@ void RecorderFaults::setRules(const AlertFileContents& contents, const QStringLi
 void RecorderFaults::remember(const QList<Notice>& saved)
 {
     for (const Notice& notice : saved) {
-        for (Alert* alert : { &m_rules, &m_storage }) {
+        for (Alert* alert : { &m_rules, &m_storage, &m_polling }) {
             if (!alert->sent && notice.rule == QLatin1StringView("blind") && notice.id.startsWith(alert->idPrefix))
                 alert->sent = notice;
         }
@@ -65,6 +66,23 @@ QList<Notice> RecorderFaults::review(const std::optional<Error>& storage, const 
 
     return update(m_rules, AlertText::tr("All alert rules are evaluated again"), moment)
         + update(m_storage, AlertText::tr("The recorder saves its data again"), moment);
+}
+
+QList<Notice> RecorderFaults::take(const WatchStatus& status, const AlertMoment& moment)
+{
+    // The memory of a server is unknown until the watch has chosen how to detect its changes.
+    const auto isUndecided = [](const NodeStatus& node) {
+        return node.isMember && (node.listening == ListenMode::None || !node.completeness.complete);
+    };
+    if (!status.memoryShortage && (status.nodes.isEmpty() || std::ranges::any_of(status.nodes, isUndecided)))
+        return {};
+
+    // The cause has no figures, because another cause is another message.
+    m_polling.cause = status.memoryShortage
+        ? AlertText::tr("Short holds and their expiries may be missed, because Lockscope polls for lack of memory")
+        : QString();
+    m_polling.evidence = lowMemoryText(status);
+    return update(m_polling, AlertText::tr("Lockscope no longer polls for lack of memory"), moment);
 }
 
 QList<Notice> RecorderFaults::update(Alert& alert, const QString& resolution, const AlertMoment& moment) const
@@ -94,7 +112,7 @@ QList<Notice> RecorderFaults::update(Alert& alert, const QString& resolution, co
 QList<Notice> RecorderFaults::notices() const
 {
     QList<Notice> open;
-    for (const Alert* alert : { &m_rules, &m_storage }) {
+    for (const Alert* alert : { &m_rules, &m_storage, &m_polling }) {
         if (alert->sent)
             open += *alert->sent;
     }

@@ -8,8 +8,10 @@
 
 namespace lockscope {
 
-/// Raises and resolves the *cannot tell* alerts about the recorder itself: one for rejected rules, and one for files
-/// that cannot be saved. Their rule is `blind`. No I/O; one thread.
+struct WatchStatus;
+
+/// Raises and resolves the *cannot tell* alerts about the recorder itself: one for rejected rules, one for files
+/// that cannot be saved, and one for polling for lack of memory. Their rule is `blind`. No I/O; one thread.
 class RecorderFaults {
 public:
     /// `server`: as notices name it.
@@ -21,6 +23,8 @@ public:
     void remember(const QList<Notice>& saved);
     /// Returns the messages that have to be sent now. `storage`: why a file cannot be saved at present.
     [[nodiscard]] QList<Notice> review(const std::optional<Error>& storage, const AlertMoment& moment);
+    /// Returns the messages that have to be sent now for this state of the watch.
+    [[nodiscard]] QList<Notice> take(const WatchStatus& status, const AlertMoment& moment);
     /// The alerts that were sent and are not resolved.
     [[nodiscard]] QList<Notice> notices() const;
 
@@ -38,6 +42,7 @@ private:
     AlertSeverity m_severity = AlertSeverity::Warning;
     Alert m_rules { QLatin1StringView("rules-") };
     Alert m_storage { QLatin1StringView("storage-") };
+    Alert m_polling { QLatin1StringView("polling-") };
     SteadyTime m_storageFailedAt {};
 };
 

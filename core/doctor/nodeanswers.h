@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/result.h"
 #include "locks/status/discovery.h"
+#include "locks/status/watchstatus.h"
 #include "redis/connectionuri.h"
 #include "redis/link/reply.h"
 #include "redis/serverfacts.h"
@@ -72,6 +73,7 @@ public:
     std::vector<SteadyTime::duration> roundTrips; ///< of PINGs, one after the other
     std::optional<ClockReading> clock;
     std::optional<Error> clockRefusal; ///< of TIME
+    std::optional<MemoryShortage> memoryShortage; ///< why a watch with default options polls this server
 
     void keep(const Words& command, const Result<KeptReply>& answer);
     [[nodiscard]] bool has(const Words& command) const { return m_answers.contains(command); }

@@ -2,6 +2,7 @@
 #include "doctor/nodeexamination.h"
 
 #include "redis/link/linkoptions.h"
+#include "watch/listening/subscriberroom.h"
 
 #include <QTimer>
 
@@ -11,6 +12,7 @@ namespace {
 
 /// Our wall clock tells whole milliseconds.
 constexpr qint64 ownClockUs = 1000;
+constexpr Milliseconds changeRatePeriod { 1000 };
 
 bool meansLostLink(const Error& error)
 {
@@ -100,7 +102,7 @@ void NodeExamination::askRound()
     if (!isLast)
         wanted.removeOne(scriptProbe());
     if (wanted.isEmpty()) {
-        finish();
+        examineRoom();
         return;
     }
     m_awaited = int(wanted.size());
@@ -123,6 +125,40 @@ void NodeExamination::onAnswer()
         finish();
     else
         askRound();
+}
+
+/// Asks what a watch asks before it subscribes, so that both reach the same verdict.
+void NodeExamination::examineRoom()
+{
+    const Words bufferSetting = settingCommand("client-output-buffer-limit");
+    const bool isWanted = m_answers.has(bufferSetting) && m_answers.facts().memoryLimitBytes != 0;
+    if (!isWanted || m_answers.failure)
+        return finish();
+
+    ServerFacts facts = m_answers.facts();
+    facts.infoRefusal = m_answers.infoRefusal();
+    facts.configReadable = m_answers.answer(bufferSetting).has_value();
+    m_room = std::make_unique<SubscriberRoom>(m_connection, [this] { followRoom(); });
+    m_room->begin(facts);
+    followRoom();
+}
+
+void NodeExamination::followRoom()
+{
+    if (m_isFinished || m_room->isUndecided())
+        return;
+
+    m_answers.memoryShortage = m_room->shortage();
+    if (m_answers.memoryShortage || !m_room->dependsOnRate() || std::exchange(m_isRateMeasured, true))
+        return finish();
+
+    QTimer::singleShot(changeRatePeriod, this, [this] {
+        m_connection.send(Command(infoCommand()), [this](const Result<ReplyView>& reply) {
+            if (reply)
+                m_room->take(factsIn(reply->bytes()), {});
+            followRoom();
+        });
+    });
 }
 
 void NodeExamination::finish()

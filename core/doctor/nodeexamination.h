@@ -8,6 +8,8 @@
 
 namespace lockscope {
 
+class SubscriberRoom;
+
 /// Asks one server all that the checks want to know, on a connection of its own: first how long an answer takes, and
 /// its clock, then everything else in a few pipelined rounds. Reads only; one use. Engine thread.
 class NodeExamination final : public QObject {
@@ -36,6 +38,8 @@ private:
     void noteClock(SteadyTime sentAt, const Result<ReplyView>& reply);
     void askRound();
     void onAnswer();
+    void examineRoom();
+    void followRoom();
     void finish();
 
     NodeAnswers m_answers;
@@ -45,6 +49,8 @@ private:
     Milliseconds m_took { 0 };
     int m_awaited = 0;
     bool m_isFinished = false;
+    bool m_isRateMeasured = false;
+    std::unique_ptr<SubscriberRoom> m_room;
     Connection m_connection; // goes first: what is still awaited then ends
 };
 

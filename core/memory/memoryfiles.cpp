@@ -19,6 +19,8 @@
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "recording/announcements/announcementfile.h"
+#include "trends/activitytext.h"
+#include "trends/recordedactivity.h"
 #include "watch/holds/stoppedholders.h"
 
 #include <QCoreApplication>
@@ -155,6 +157,18 @@ private:
     bool m_hasGroups = false;
     bool m_hasPredecessor = false;
 };
+
+QList<RecalledSlowdown> recalledSlowdowns(QList<ActivityRow> rows, qint64 sinceMs)
+{
+    rows.removeIf([sinceMs](const ActivityRow& row) { return row.slowdown->untilMs < sinceMs; });
+    std::ranges::stable_sort(rows, std::greater(), [](const ActivityRow& row) { return row.slowdown->untilMs; });
+
+    const ActivityTable table;
+    QList<RecalledSlowdown> slowdowns;
+    for (const ActivityRow& row : std::as_const(rows))
+        slowdowns.append({ row.group.place, ActivityRowText(table, row).slowdownSentence() });
+    return slowdowns;
+}
 
 /// Leads and groups have no mark of their own, unlike incidents.
 void MemoryReader::noteOrigin(ServerOrigin origin)
@@ -351,6 +365,8 @@ void MemoryReader::readGroups(const Source& source)
     const bool isOfOtherServer = !history.periods.empty() && history.periods.back().origin == ServerOrigin::OtherServer;
     const bool isExpected = isShared || (span.wasInterrupted && !isOfOtherServer);
     addRecordedGaps(history, source, isExpected);
+    if (m_query.needsSlowdowns)
+        m_contents.slowdowns = recalledSlowdowns(recordedSlowdowns(*recording, query, history), query.sinceMs);
 }
 
 /// The failovers in a recording can show that an incident of another server belongs to a predecessor.

@@ -53,6 +53,7 @@ struct MemoryContents {
     QList<Notice> alerts;
     QList<AuditEntry> takeOvers;
     QString recording;
+    QList<RecalledSlowdown> slowdowns;
 };
 
 /// A source that is damaged, full, behind or too large to read in time becomes a gap.

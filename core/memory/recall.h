@@ -26,6 +26,7 @@ struct RecallQuery {
     bool updatesProblemLog = false; ///< the deployment's problem log uses the result from now on
     /// False omits the activity of the groups, and the gaps in it. Only they require every recorded hold of the period.
     bool needsGroups = true;
+    bool needsSlowdowns = false; ///< with the groups, from the same reading of the recording
 };
 
 /// The local copy of a shared recorder's files.
@@ -36,6 +37,12 @@ struct RecorderCopy {
     QList<Notice> alerts {}; ///< as the recorder last reported them
 };
 
+/// A period in which the holds of a mutex took longer than usual.
+struct RecalledSlowdown {
+    LockPlace group;
+    QString sentence; ///< translated
+};
+
 /// What memory knows. An immutable value, for any thread.
 struct Recall {
     std::shared_ptr<const Recollection> memory; ///< not null
@@ -44,6 +51,7 @@ struct Recall {
     QList<AuditEntry> takeOvers {}; ///< of the watched locks that are still taken over
     QString recording {}; ///< the most complete recording, for timelines and notes; it need not exist
     ServerLineage lineage {}; ///< of the servers that answer; everything above applies to them
+    QList<RecalledSlowdown> slowdowns {}; ///< the latest first; see RecallQuery::needsSlowdowns
 
     [[nodiscard]] bool has(MemorySource source) const { return memory->sources.contains(source); }
 };

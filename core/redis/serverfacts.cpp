@@ -31,8 +31,8 @@ void readName(ServerFacts& facts, QByteArrayView info)
     facts.version = wordOf(facts.version);
 }
 
-// Lines like `db3:keys=12,expires=4,avg_ttl=0`.
-QMap<qint32, quint64> databasesIn(QByteArrayView info)
+// Lines like `db3:keys=12,expires=4,avg_ttl=0`. `label` is like `keys=`.
+QMap<qint32, quint64> databasesIn(QByteArrayView info, QByteArrayView label)
 {
     QMap<qint32, quint64> result;
     for (const QByteArray& line : info.toByteArray().split('\n')) {
@@ -41,11 +41,29 @@ QMap<qint32, quint64> databasesIn(QByteArrayView info)
         const int number = line.startsWith("db") && colon > 2 ? line.mid(2, colon - 2).toInt(&ok) : 0;
         if (!ok || number < 0)
             continue;
-        const QByteArray fields = line.mid(colon + 1);
-        const qsizetype end = fields.indexOf(',');
-        result.insert(number, fields.startsWith("keys=") ? fields.mid(5, end - 5).toULongLong() : 0);
+        result.insert(number, 0);
+        for (const QByteArrayList fields = line.mid(colon + 1).split(','); const QByteArray& field : fields) {
+            if (field.startsWith(label))
+                result.insert(number, field.mid(label.size()).trimmed().toULongLong());
+        }
     }
     return result;
+}
+
+/// `used_memory_dataset` leaves out the table entries of the keys, which an eviction frees as well.
+qint64 dataBytesIn(QByteArrayView info)
+{
+    qint64 bytes = infoNumber(info, "used_memory", 0);
+    for (const char* other : { "used_memory_startup", "mem_clients_normal", "mem_clients_slaves",
+             "mem_replication_backlog", "mem_aof_buffer", "used_memory_scripts" })
+        bytes -= infoNumber(info, other, 0);
+    return std::max<qint64>(bytes, 0);
+}
+
+qint64 changesIn(QByteArrayView info)
+{
+    const qint64 writes = infoNumber(info, "rdb_changes_since_last_save");
+    return writes < 0 ? -1 : writes + infoNumber(info, "expired_keys", 0) + infoNumber(info, "evicted_keys", 0);
 }
 
 qint64 lastForkIn(QByteArrayView info)
@@ -123,7 +141,9 @@ ServerFacts factsIn(QByteArrayView info)
     facts.memoryLimitBytes = infoNumber(info, "maxmemory");
     facts.memoryUsedBytes = infoNumber(info, "used_memory");
     facts.memoryUncountedBytes = infoNumber(info, "mem_not_counted_for_evict", 0);
+    facts.memoryDataBytes = dataBytesIn(info);
     facts.evictedKeys = infoNumber(info, "evicted_keys");
+    facts.changes = changesIn(info);
     facts.clients = infoNumber(info, "connected_clients");
     facts.blockedClients = infoNumber(info, "blocked_clients");
     facts.commandsPerSecond = infoNumber(info, "instantaneous_ops_per_sec");
@@ -138,7 +158,8 @@ ServerFacts factsIn(QByteArrayView info)
             facts.errorReplies.insert(code, value.sliced(qstrlen("count=")).toLongLong());
     }
     facts.lastForkSeconds = lastForkIn(info);
-    facts.databases = databasesIn(info);
+    facts.databases = databasesIn(info, "keys=");
+    facts.keysWithTtl = databasesIn(info, "expires=");
     return facts;
 }
 

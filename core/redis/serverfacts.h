@@ -31,7 +31,9 @@ struct ServerFacts {
     qint64 memoryLimitBytes = -1; ///< maxmemory; 0: none
     qint64 memoryUsedBytes = -1;
     qint64 memoryUncountedBytes = 0; ///< the part of the used memory that does not count towards maxmemory
+    qint64 memoryDataBytes = 0; ///< the part of the used memory that holds keys and values, with their overhead
     qint64 evictedKeys = -1;
+    qint64 changes = -1; ///< counts writes, expiries and evictions; it drops at each save
     qint64 clients = -1;
     qint64 blockedClients = -1;
     qint64 commandsPerSecond = -1; ///< of all clients
@@ -44,6 +46,7 @@ struct ServerFacts {
     /// process is running, or INFO does not date the last one (AOF rewrite, diskless replication).
     qint64 lastForkSeconds = -1;
     QMap<qint32, quint64> databases; ///< that have keys: number → how many
+    QMap<qint32, quint64> keysWithTtl; ///< likewise
 
     // What probeServer() asks besides.
     std::optional<Error> infoRefusal; ///< why nothing of the above is known

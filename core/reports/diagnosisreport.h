@@ -29,7 +29,7 @@ struct Incident {
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
     QString traceRefusal {}; ///< why the requested trace could not run; translated
     QList<FactSheet> facts {}; ///< from factSheetsOf()
-    QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
+    QStringList slowdowns {}; ///< from Recall::slowdowns; they are no problems
     quint64 nonLocks = 0; ///< see WatchStatus
     QList<PossibleLock> possibleLocks {}; ///< the likeliest; empty for a query
     Evictions evictions {}; ///< during the observation

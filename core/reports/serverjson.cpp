@@ -51,7 +51,7 @@ void writeListening(JsonWriter& json, const WatchStatus& status)
 {
     json.field("listening", listenModeName(status.listening));
     json.field("listen", listenChoiceName(status.listenChoice));
-    json.field("low_memory", status.unsafeBufferBytes.has_value());
+    json.field("low_memory", status.memoryShortage.has_value());
     json.array("blind_spots", listenLimits(status.listening, status.eventsDeferred > 0),
         [&](ListenLimit spot) { json.string(listenLimitName(spot)); });
     json.field("events_total", status.eventsTotal);

@@ -191,36 +191,53 @@ LockHistory recordedHistoryBetween(Result<Recording>& recording, qint64 sinceMs,
     return recording ? historyOf(*recording, query) : LockHistory();
 }
 
-/// A row for each slowdown in the history.
-QList<ActivityRow> recordedSlowdownRows(const LockHistory& history, qint64 endMs)
-{
-    struct Holds {
-        ActivityGroup group {};
-        std::vector<const HeldInterval*> ended {};
-    };
+/// The holds of a history that ended from `sinceMs` until before `endMs`.
+struct HistoryPart {
+    const LockHistory* history = nullptr;
+    qint64 sinceMs = 0;
+    qint64 endMs = 0;
+};
 
-    std::map<LockPlace, Holds> byGroup;
-    std::vector<Holds*> byLock;
-    for (const RecordedName& name : history.locks) {
+struct EndedGroupHolds {
+    ActivityGroup group {};
+    std::vector<const HeldInterval*> ended {};
+};
+
+void addEndedHolds(std::map<LockPlace, EndedGroupHolds>& byGroup, const HistoryPart& part)
+{
+    std::vector<EndedGroupHolds*> byLock;
+    for (const RecordedName& name : part.history->locks) {
         const LockPlace place(name.database, groupPatternOf(name.key));
-        Holds& holds = byGroup[place];
+        EndedGroupHolds& holds = byGroup[place];
         if (holds.group.firstKey.isEmpty())
             holds.group = { place, name.key, false, knownRoleOf(name.key, FamilyId::None).role };
         holds.group.hasOtherKeys = holds.group.hasOtherKeys || name.key != holds.group.firstKey;
         byLock.push_back(&holds);
     }
-    for (const HeldInterval& hold : history.intervals) {
-        if (hold.hasEnded() && hold.untilMs < endMs)
+    for (const HeldInterval& hold : part.history->intervals) {
+        if (hold.hasEnded() && hold.untilMs >= part.sinceMs && hold.untilMs < part.endMs)
             byLock[hold.lock]->ended.push_back(&hold);
+    }
+}
+
+/// A row for each slowdown in these consecutive parts of one recording.
+QList<ActivityRow> recordedSlowdownRows(const std::vector<HistoryPart>& parts)
+{
+    std::map<LockPlace, EndedGroupHolds> byGroup;
+    SummedPeriod observed { .endMs = parts.back().endMs };
+    bool wasPolled = false;
+    for (const HistoryPart& part : parts) {
+        addEndedHolds(byGroup, part);
+        std::ranges::copy(gapsOf(*part.history, part.history->firstMs), std::back_inserter(observed.gaps));
+        wasPolled = wasPolled || part.history->wasPolled;
     }
 
     QList<ActivityRow> rows;
-    const SummedPeriod observed { .endMs = endMs, .gaps = gapsOf(history, history.firstMs) };
     for (auto& [place, holds] : byGroup) {
         if (holds.ended.empty() || holds.group.role != LockRole::Mutex)
             continue;
 
-        const QList<Slowdown> slowdowns = replayedHoldPast(holds.ended, observed, history.wasPolled).finder.slowdowns();
+        const QList<Slowdown> slowdowns = replayedHoldPast(holds.ended, observed, wasPolled).finder.slowdowns();
         for (const Slowdown& slowdown : slowdowns)
             rows.append({ .group = holds.group, .slowdown = slowdown });
     }
@@ -289,33 +306,30 @@ RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period
 
 QList<ActivityRow> recordedSlowdowns(const QString& file, qint64 sinceMs, qint64 endMs)
 {
-    // Even the busiest recording must show the usual holds before a slowdown at the start of the period.
-    constexpr qint64 shortestLookBackMs = 60'000;
-    const qint64 fromMs = sinceMs - shortestLookBackMs;
-
     Result<Recording> recording = Recording::open(file);
-    LockHistory history = recordedHistoryBetween(recording, fromMs, endMs);
-    if (history.intervals.empty())
+    if (!recording)
         return {};
-    if (const qint64 earlierMs = endMs - slowdownLookBackMs(history, fromMs); earlierMs < fromMs)
-        history = recordedHistoryBetween(recording, earlierMs, endMs);
-    return recordedSlowdownRows(history, endMs);
+
+    HistoryQuery query;
+    query.sinceMs = sinceMs;
+    query.untilMs = endMs;
+    return recordedSlowdowns(*recording, query, historyOf(*recording, query));
 }
 
-QStringList recordedSlowdownSentences(
-    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted)
+QList<ActivityRow> recordedSlowdowns(Recording& recording, const HistoryQuery& query, const LockHistory& history)
 {
-    QList<ActivityRow> rows = recordedSlowdowns(file, sinceMs, endMs);
-    rows.removeIf(
-        [&](const ActivityRow& row) { return row.slowdown->untilMs < sinceMs || !isWanted(row.group.place); });
-    std::stable_sort(rows.begin(), rows.end(),
-        [](const ActivityRow& a, const ActivityRow& b) { return a.slowdown->untilMs > b.slowdown->untilMs; });
+    // Even the busiest recording must show the usual holds before a slowdown at the start of the period.
+    constexpr qint64 shortestLookBackMs = 60'000;
+    if (history.intervals.empty())
+        return {};
 
-    const ActivityTable table;
-    QStringList sentences;
-    for (const ActivityRow& row : std::as_const(rows))
-        sentences += ActivityRowText(table, row).slowdownSentence();
-    return sentences;
+    HistoryQuery before = query;
+    before.untilMs = query.sinceMs;
+    before.sinceMs
+        = std::min(query.sinceMs - shortestLookBackMs, query.untilMs - slowdownLookBackMs(history, query.sinceMs));
+    const LockHistory earlier = history.firstMs < query.sinceMs ? historyOf(recording, before) : LockHistory();
+    return recordedSlowdownRows(
+        { { &earlier, before.sinceMs, before.untilMs }, { &history, query.sinceMs, query.untilMs } });
 }
 
 } // namespace lockscope

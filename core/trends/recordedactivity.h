@@ -4,10 +4,10 @@
 #include "trends/activitytable.h"
 #include "trends/slowspell.h"
 
-#include <functional>
-
 namespace lockscope {
 
+class Recording;
+struct HistoryQuery;
 struct LockHistory;
 
 /// The period of a recording that ends at `endMs`, by the recording's clock, without its slowdowns. Takes time for
@@ -27,9 +27,8 @@ struct RecordedActivity {
 /// One row for each slowdown of a mutex from `sinceMs` to `endMs`, and before that as far as the traffic allows.
 /// Empty if the recording cannot be read. Blocks.
 [[nodiscard]] QList<ActivityRow> recordedSlowdowns(const QString& file, qint64 sinceMs, qint64 endMs);
-/// One sentence for each slowdown of a mutex that lasted until `sinceMs` or later, the latest first. `isWanted` selects
-/// the groups. Empty if the recording cannot be read. Blocks.
-[[nodiscard]] QStringList recordedSlowdownSentences(
-    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted);
+/// The same for the period of `query`, whose result is `history`. Reads only what precedes that period. Blocks.
+[[nodiscard]] QList<ActivityRow> recordedSlowdowns(
+    Recording& recording, const HistoryQuery& query, const LockHistory& history);
 
 } // namespace lockscope

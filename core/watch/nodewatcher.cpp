@@ -75,10 +75,13 @@ bool preventsRenewals(const Error& error)
     return std::ranges::find(troubles, troubleOf(error)) != troubles.end();
 }
 
-ChangeFeed::Options hearingOptions(const WatchOptions& options, const LockTracker& tracker)
+ChangeFeed::Options hearingOptions(const WatchOptions& options, LockTracker& tracker, qint32 ownDatabase)
 {
+    const auto isLock = [&tracker, ownDatabase](qint32 database, QByteArrayView key) {
+        return database == ownDatabase && (tracker.knows(key) || tracker.isMarked(key));
+    };
     return { options.listen, options.enableNotifications, neededNotifyClasses(tracker.registry(), options.families),
-        options.matches };
+        options.matches, isLock };
 }
 
 } // namespace
@@ -96,8 +99,8 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     , m_replica(m_connection, clock, patienceOf(m_options))
     , m_passes(m_connection, clock, tracker, m_verifier.queue(), m_verifier.settled(), m_options.matches)
     , m_search(m_connection, clock, {})
-    , m_feed(m_connection, gate, connectionOptions(m_options, "events"), hearingOptions(m_options, tracker),
-          [this](const KeyEvent& event) { handleEvent(event); })
+    , m_feed(m_connection, gate, connectionOptions(m_options, "events"),
+          hearingOptions(m_options, tracker, spec.database), [this](const KeyEvent& event) { handleEvent(event); })
 {
     connect(&m_connection, &Connection::ready, this, &NodeWatcher::handleReady);
     connect(&m_connection, &Connection::lost, this, &NodeWatcher::handleLinkLost);
@@ -547,7 +550,9 @@ Milliseconds NodeWatcher::passInterval() const
 void NodeWatcher::handlePassCompleted()
 {
     // Whoever looks only once is not told "complete" before it is known who answered, and that he still does.
-    if (!m_options.follow && !m_isConfirmed && m_passes.lastDuration() > longLook) {
+    // The same reply counts the evictions, which even the shortest scan can cause.
+    const bool needsConfirmation = m_passes.lastDuration() > longLook || m_roleCheck.facts().canEvict();
+    if (!m_options.follow && !m_isConfirmed && needsConfirmation) {
         m_isConfirmed = true;
         m_roleCheck.confirm();
     }

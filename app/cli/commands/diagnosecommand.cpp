@@ -47,17 +47,7 @@ void observeUntil(Session& session, Milliseconds limit, const std::function<bool
     if (limit <= 0ms || isDone())
         return;
 
-    // After Ctrl+Z, the shell would write its prompt into the live view.
-    const bool catchesStops = LiveView::isPossible(session);
-    if (catchesStops)
-        session.signalWatcher().catchStops();
-    QObject::connect(&session.signalWatcher(), &SignalWatcher::stopRequested, &loop, [cli = &session] {
-        cli->showStatus({});
-        ::raise(SIGSTOP);
-    });
     session.run(loop);
-    if (catchesStops)
-        std::signal(SIGTSTP, SIG_DFL);
 }
 
 /// Without a live view, says once which hold keeps the diagnosis running. The result must outlive the trace.

@@ -302,10 +302,7 @@ void prepareScan(DeploymentOptions& options, const LockFilter& filter)
     watch.possible = true; // what is left out is counted
     watch.maySplitScan = false;
     watch.isDeepIfHarmless = true;
-    if (const QByteArray keys = filter.requiredKeys(); watch.matches.isEmpty() && !globMatchesAll(keys)) {
-        watch.matches = { keys };
-        watch.matchesOnlyLimitScan = true;
-    }
+    narrowScan(watch, filter);
 
     if (filter.dependsOnState()) {
         const QByteArray prefix = watch.matches.size() == 1 ? globLiteralHead(watch.matches.first()) : QByteArray();

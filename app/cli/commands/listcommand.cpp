@@ -211,7 +211,7 @@ void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) con
 /// `locks`: how many there were before any was left out.
 QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) const
 {
-    const QString all = completenessText(snapshot.status, locks);
+    const QString all = completenessText(snapshot.status, locks, evictionsSpot(snapshot.status));
     if (m_stuck)
         return Cli::tr("%1 possibly stuck (total: %2)").arg(snapshot.locks.size()).arg(all);
     if (!m_choice.filter)
@@ -322,6 +322,8 @@ Result<int> ListCommand::run(Session& session)
     const Coverage ages = ageCoverage(*snapshot);
     Coverage coverage = coverageOf(snapshot->status);
     coverage.merge(ages);
+    if (const std::optional<BlindSpot> evictions = evictionsSpot(snapshot->status))
+        coverage.add(*evictions);
     // Without --quiet, the JSON or tell() reports the blind spots of the scan.
     session.noteCoverage(invocation().quiet ? coverage : ages);
     arrange(*snapshot, session.streams().outIsTerminal);

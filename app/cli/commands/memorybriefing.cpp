@@ -8,7 +8,6 @@
 #include "problems/incidentstate.h"
 #include "problems/observationperiod.h"
 #include "reports/diagnosis/pastincidents.h"
-#include "trends/recordedactivity.h"
 
 #include <algorithm>
 
@@ -78,7 +77,10 @@ QStringList briefedLines(const Recall& recall)
 MemoryBriefing::MemoryBriefing(Session& session, ObservationPeriod& period, std::optional<qint64> sinceMs)
     : m_session(session)
     , m_period(period)
-    , m_query { RecallQuery::Extent::Everything, sinceMs, QDateTime::currentMSecsSinceEpoch() }
+    , m_query { .extent = RecallQuery::Extent::Everything,
+        .sinceMs = sinceMs,
+        .observedSinceMs = QDateTime::currentMSecsSinceEpoch(),
+        .needsSlowdowns = true }
 {
 }
 
@@ -123,11 +125,11 @@ void MemoryBriefing::addTo(Incident& incident) const
         incident.past.append(reportedIncident(problem, incident.diagnosis));
     incident.actions += related.takeOvers;
 
-    const auto isAsked = [matcher = m_period.matcher()](const LockPlace& group) {
-        return !matcher || matcher->concernsGroup(group.first, group.second);
-    };
-    incident.slowdowns
-        = recordedSlowdownSentences(m_recall->recording, sinceMs(), incident.diagnosis.takenAtMs, isAsked);
+    const QueryMatcher* matcher = m_period.matcher();
+    for (const auto& [group, sentence] : m_recall->slowdowns) {
+        if (!matcher || matcher->concernsGroup(group.first, group.second))
+            incident.slowdowns += sentence;
+    }
 }
 
 bool MemoryBriefing::hasFindings(const ProblemReport& report) const

@@ -228,7 +228,6 @@ void Watch::followFamilies()
 
 void Watch::openBoard()
 {
-    m_session.signalWatcher().catchStops();
     m_board = std::make_unique<LockBoard>(m_wishes.choice, m_session.deployment());
     m_board->setCommandTarget(commandTarget(m_session.invocation()));
     followTerminal(m_session, *m_board);
@@ -291,7 +290,7 @@ void Watch::look(const WatchStatus& status)
     const bool wantsEvents = status.listenChoice != ListenChoice::Tracking && status.listenChoice != ListenChoice::Poll;
     const bool isSubscribing
         = wantsEvents && status.notifications == NotificationSetting::Sufficient && !status.notificationsRefusal;
-    if (!isSettled || isSubscribing || status.unsafeBufferBytes || m_saidListening == status.listening)
+    if (!isSettled || isSubscribing || status.memoryShortage || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;
     if (!m_onScreen)

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/options/tablechoice.h"
 
+#include "base/text/globpattern.h"
 #include "table/lockorder.h"
+#include "watch/watchoptions.h"
 
 #include <algorithm>
 
@@ -39,6 +41,16 @@ Status readColumns(const QString& typed, std::vector<LockColumn>& columns)
 }
 
 } // namespace
+
+void narrowScan(WatchOptions& watch, const LockFilter& filter)
+{
+    const QByteArray keys = filter.requiredKeys();
+    if (!watch.matches.isEmpty() || globMatchesAll(keys))
+        return;
+
+    watch.matches = { keys };
+    watch.matchesOnlyLimitScan = true;
+}
 
 Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
 {

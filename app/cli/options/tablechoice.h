@@ -7,6 +7,10 @@
 
 #include <vector>
 
+namespace lockscope {
+struct WatchOptions;
+}
+
 namespace lockscope::cli {
 
 /// Which locks a list shows, in which order, and what of them. `held>10m`, `remaining` and `owner` mean what they mean
@@ -22,6 +26,9 @@ struct TableChoice {
         return !filter || filter->accepts(lock, now);
     }
 };
+
+/// Limits the scan to the keys that `filter` can accept, unless the operator has named the keys.
+void narrowScan(WatchOptions& watch, const LockFilter& filter);
 
 /// `--filter TEXT`; an empty one is refused, for it would mean all.
 [[nodiscard]] Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter);

@@ -64,7 +64,7 @@ QString fitted(const QString& text, int cells, bool rightAligned)
     return cut + QChar(0x2026) + QString(std::max(0, cells - 1 - used), QLatin1Char(' '));
 }
 
-QString completenessText(const WatchStatus& status, qsizetype locks)
+QString completenessText(const WatchStatus& status, qsizetype locks, const std::optional<BlindSpot>& more)
 {
     const Completeness& whole = status.completeness;
     const QString count = foundText(status, locks);
@@ -81,7 +81,9 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
             .arg(whole.keysExpected);
     }
     const int scanned = pluralCount(whole.keysScanned);
-    const Coverage coverage = coverageOf(status);
+    Coverage coverage = coverageOf(status);
+    if (more)
+        coverage.add(*more);
     const QString keys = QString::number(whole.keysScanned);
     if (coverage.isComplete())
         return Cli::tr("%1, complete: %2 keys scanned in %3", nullptr, scanned)

@@ -4,6 +4,7 @@
 #include "base/text/cellwidth.h"
 #include "families/model/lockfamily.h"
 #include "locks/changes/lockdelta.h"
+#include "locks/status/coverage.h"
 #include "table/lockcolumn.h"
 
 #include <vector>
@@ -20,8 +21,9 @@ namespace lockscope::cli {
 [[nodiscard]] QString ownerHintsText(const QList<OwnerHint>& hints);
 /// Cut with an ellipsis or filled with blanks to exactly this many cells; `rightAligned` fills on the left.
 [[nodiscard]] QString fitted(const QString& text, int cells, bool rightAligned = false);
-/// How whole and how old the picture is, in one line.
-[[nodiscard]] QString completenessText(const WatchStatus& status, qsizetype locks);
+/// How whole and how old the picture is, in one line. `more`: a blind spot that `status` does not imply.
+[[nodiscard]] QString completenessText(
+    const WatchStatus& status, qsizetype locks, const std::optional<BlindSpot>& more = {});
 /// Where the passes run, where a replica is wanted, behind a dash; else empty.
 [[nodiscard]] QString scanSourceText(const WatchStatus& status);
 /// How many of several masters are there.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/lockedchild.h"
+#include "base/async/suspension.h"
 #include "cli/output/clitext.h"
 
 #include "errors/diagnosis.h"
@@ -110,7 +111,7 @@ void LockedChild::passOn(int signal, bool fromTerminal)
 void LockedChild::stop(bool fromTerminal)
 {
     m_process.passOn(SIGTSTP, fromTerminal);
-    ::raise(SIGSTOP);
+    suspendProcess();
 }
 
 // The lease may have ended meanwhile. The command goes on only if it has not.

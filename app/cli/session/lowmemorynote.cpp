@@ -12,7 +12,7 @@ QString LowMemoryNote::take(const WatchStatus& status)
 {
     // The memory of a server that is down is unknown.
     const bool areAllUp = status.link == LinkState::Ready && status.membersUp() == status.memberCount();
-    if (!areAllUp && !status.unsafeBufferBytes)
+    if (!areAllUp && !status.memoryShortage)
         return {};
 
     const QString text = lowMemoryText(status);

@@ -87,6 +87,8 @@ Session::Session(Invocation& invocation, const Streams& streams)
     , m_streams(streams)
 {
     connect(&m_signals, &SignalWatcher::terminationRequested, this, [this] { ++m_signalCount; });
+    // The shell would write its prompt into the status lines.
+    connect(&m_signals, &SignalWatcher::aboutToStop, this, [this] { showStatus({}); });
 }
 
 Session::~Session() = default;
@@ -102,6 +104,7 @@ Status Session::open()
     const QList<ConnectionSpec>& specs = m_invocation.deployment.specs;
     if (std::any_of(specs.cbegin(), specs.cend(), [](const ConnectionSpec& spec) { return spec.tls.insecure; }))
         note(insecureTlsText());
+    m_signals.catchStops(); // the deployment must close its subscriptions first
     m_deployment->start();
     return armIfAsked();
 }

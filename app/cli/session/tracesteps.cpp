@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/tracesteps.h"
 
+#include "base/async/suspension.h"
 #include "cli/output/clitext.h"
 #include "cli/session/liveview.h"
 #include "cli/session/session.h"
@@ -119,7 +120,6 @@ Result<TraceReport> runTrace(Session& session, const TraceRequest& request)
     SignalWatcher& watcher = session.signalWatcher();
     const QObject scope;
     bool isSuspending = false;
-    watcher.catchStops();
     QObject::connect(&watcher, &SignalWatcher::stopRequested, &scope, [&deployment, flag = &isSuspending] {
         *flag = true;
         deployment.stopTrace(TraceStop::Suspended);
@@ -143,10 +143,9 @@ Result<TraceReport> runTrace(Session& session, const TraceRequest& request)
     if (report)
         warnOnce(*report);
     // MONITOR is disconnected, so the process may stop now.
-    std::signal(SIGTSTP, SIG_DFL);
     if (isSuspending) {
         session.showStatus({});
-        ::raise(SIGSTOP);
+        suspendProcess();
     }
     return report;
 }

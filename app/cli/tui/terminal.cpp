@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tui/terminal.h"
 
+#include "base/async/suspension.h"
 #include "cli/output/locktext.h"
 
 #include <array>
@@ -310,7 +311,7 @@ void Terminal::stopProcess()
     if (!m_screen->screen)
         return;
     ::endwin();
-    ::raise(SIGSTOP);
+    suspendProcess();
     ::def_shell_mode(); // as whoever has continued us wants it back
     ::reset_prog_mode();
     fitSize();

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/async/signalwatcher.h"
 
+#include "base/async/suspension.h"
 #include "base/platform/descriptors.h"
 #include "base/platform/thisprocess.h"
 
+#include <QMetaMethod>
+
+#include <algorithm>
 #include <cstdlib>
 
 #include <unistd.h>
@@ -46,6 +50,9 @@ SignalWatcher::SignalWatcher(QObject* parent)
 
 void SignalWatcher::install(int signal)
 {
+    if (std::ranges::contains(m_former, signal, &Former::signal))
+        return;
+
     struct sigaction former { };
     // Whoever starts us with a signal ignored (nohup) means it.
     if (m_pipe[0] < 0 || ::sigaction(signal, nullptr, &former) != 0 || former.sa_handler == SIG_IGN)
@@ -85,13 +92,23 @@ void SignalWatcher::catchJobSignals()
         install(signal);
 }
 
+void SignalWatcher::stop(bool fromTerminal)
+{
+    if (isSignalConnected(QMetaMethod::fromSignal(&SignalWatcher::stopRequested))) {
+        Q_EMIT stopRequested(fromTerminal);
+        return;
+    }
+    Q_EMIT aboutToStop();
+    suspendProcess();
+}
+
 void SignalWatcher::dispatch(int signal, bool fromTerminal)
 {
     const bool isForJob = signal == SIGUSR1 || signal == SIGUSR2 || signal == SIGCONT || signal == SIGWINCH;
     if (signal == SIGWINCH)
         Q_EMIT terminalResized();
     if (signal == SIGTSTP)
-        Q_EMIT stopRequested(fromTerminal);
+        stop(fromTerminal);
     else if (isForJob && m_hasJob)
         Q_EMIT jobSignal(signal, fromTerminal);
     else if (signal != SIGWINCH)

@@ -19,7 +19,8 @@ class SignalWatcher final : public QObject {
 public:
     explicit SignalWatcher(QObject* parent = nullptr);
     ~SignalWatcher() override;
-    /// From now on SIGTSTP (Ctrl-Z) comes as stopRequested() instead of stopping the process at once.
+    /// From now on SIGTSTP (Ctrl-Z) comes as stopRequested(). If nothing is connected to that, aboutToStop() and
+    /// suspendProcess() follow.
     void catchStops();
     /// From now on SIGUSR1 and SIGUSR2 end us the normal way, too: a command that may hold a lock must not just die.
     void catchUserSignals();
@@ -35,10 +36,12 @@ Q_SIGNALS:
     void terminationRequested(int signal, bool fromTerminal);
     void terminalResized();
     void stopRequested(bool fromTerminal); ///< SIGTSTP: whoever owns the terminal gives it back and stops
+    void aboutToStop();
     void jobSignal(int signal, bool fromTerminal);
 
 private:
     void install(int signal);
+    void stop(bool fromTerminal);
     void dispatch(int signal, bool fromTerminal);
 
     struct Former {

@@ -730,6 +730,7 @@ std::shared_ptr<const Recall> LockMemory::recalled(const RecallQuery& query)
     if (const std::optional<Error> error = m_evidence.readError())
         memory->gaps.append(unreadableMemorySpot(*error));
     Recall recall { .memory = std::move(memory), .recording = m_contents.recording, .lineage = m_places.lineage };
+    recall.slowdowns = m_contents.slowdowns;
     if (query.extent != RecallQuery::Extent::Holds)
         addProblems(recall, query);
     std::ranges::copy_if(

@@ -96,7 +96,7 @@ struct TraceNodeLoad {
     int cpuPercent = -1; ///< of one core
     qint64 freeBytes = -1; ///< below maxmemory, or below the machine's memory if maxmemory is not set
     qint64 memoryLimitBytes = 0; ///< maxmemory; 0 if it is not set or unknown
-    qint64 evictableBytes = 0; ///< a lower bound for what the eviction policy can free
+    qint64 evictableBytes = 0; ///< an estimate of what the eviction policy can free, without the locks
     qint64 clients = 0; ///< connections; 0 if unknown
     QByteArray evictionPolicy;
     qint64 bufferLimitBytes = -1; ///< hard client-output-buffer-limit of normal clients; 0 if unlimited

@@ -18,7 +18,7 @@ namespace {
 constexpr std::array blindSpotNames { "not_assessed", "unreachable_node", "partial_deployment", "replica", "failover",
     "slot_move", "scan_unfinished", "gap", "unreadable_keys", "sampled_keys", "long_keys", "databases_left_out",
     "unknown_ages", "unparsed_input", "stalled_consumer", "trace_not_run", "trace_stopped", "not_recorded",
-    "not_checked", "waiters_unseen", "dropped_changes" };
+    "not_checked", "waiters_unseen", "dropped_changes", "evictions" };
 static_assert(blindSpotNames.size() == BlindSpot::kindCount);
 
 void addUnreachableNodes(Coverage& coverage, const WatchStatus& status)
@@ -197,6 +197,19 @@ std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status)
     if (status.pollingObstacle == PollingObstacle::None)
         return {};
     return BlindSpot { BlindSpot::Kind::WaitersUnseen, pollingObstacleText(status.pollingObstacle) };
+}
+
+std::optional<BlindSpot> evictionsSpot(const WatchStatus& status)
+{
+    qint64 keys = 0;
+    for (const NodeStatus& node : status.nodes)
+        keys += node.errors.evictedWhileWatched;
+    if (keys == 0)
+        return {};
+    return BlindSpot { BlindSpot::Kind::Evictions,
+        QCoreApplication::translate("lockscope::Coverage",
+            "the server evicted %n keys during the listing; some of them may have been locks", nullptr,
+            pluralCount(keys)) };
 }
 
 void addJobQueueSpots(Coverage& coverage, const WatchStatus& status)

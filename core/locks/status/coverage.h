@@ -35,8 +35,9 @@ struct BlindSpot {
         NotChecked, ///< a check could not get the facts that it needs
         WaitersUnseen, ///< no client that polls a lock could be detected
         DroppedChanges, ///< keys changed faster than the watch may read them
+        Evictions, ///< the server evicted keys while they were listed
     };
-    static constexpr int kindCount = int(Kind::DroppedChanges) + 1;
+    static constexpr int kindCount = int(Kind::Evictions) + 1;
 
     Kind kind = Kind::NotAssessed;
     QString message; ///< translated; one sentence without a final period
@@ -88,6 +89,10 @@ private:
 
 /// Why the watch cannot detect any client that polls a lock; empty if it can. It applies to results without a trace.
 [[nodiscard]] std::optional<BlindSpot> waitersUnseenSpot(const WatchStatus& status);
+
+/// Says that the servers have evicted keys since the watch began; empty if they have not. It applies only to a listing:
+/// an evicted lock is gone from the server, so metrics, alerts and releases do not miss it, but its holder still works.
+[[nodiscard]] std::optional<BlindSpot> evictionsSpot(const WatchStatus& status);
 
 /// Adds the job queues that the watch has not read. This applies only to results that report stalled jobs.
 void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);

@@ -51,6 +51,9 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
 
 QString pollingText(const WatchStatus& status)
 {
+    if (status.memoryShortage)
+        return lowMemoryStatusText(*status.memoryShortage);
+
     const QString text = status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Polling every %1").arg(durationText(status.pollInterval))
         : QCoreApplication::translate("lockscope::Listening", "Polling");
@@ -88,26 +91,64 @@ QString listenText(const WatchStatus& status)
     return {};
 }
 
+QString memoryShortageText(const MemoryShortage& shortage)
+{
+    return QCoreApplication::translate(
+        "lockscope::Listening", "A stalled subscription could use %1, but the server can spare only %2.")
+        .arg(dataSizeText(shortage.needBytes), dataSizeText(shortage.roomBytes));
+}
+
+QString fittingBufferSetting(const MemoryShortage& shortage)
+{
+    const qint64 kibibytes = shortage.fittingLimitBytes / 1024;
+    if (kibibytes == 0)
+        return {};
+
+    const auto sizeText = [](qint64 size) {
+        return size % 1024 == 0 ? QStringLiteral("%1mb").arg(size / 1024) : QStringLiteral("%1kb").arg(size);
+    };
+    // The soft limit and its seconds keep the proportions of the server's default.
+    return QStringLiteral("pubsub %1 %2 60").arg(sizeText(kibibytes), sizeText(kibibytes / 4));
+}
+
+QString memoryRemedyText(const MemoryShortage& shortage)
+{
+    const QString setting = fittingBufferSetting(shortage);
+    if (setting.isEmpty())
+        return QCoreApplication::translate("lockscope::Listening",
+            "To end the polling, raise maxmemory. The lower client-output-buffer-limit is for pubsub, the less memory "
+            "must be free.");
+    return QCoreApplication::translate(
+        "lockscope::Listening", "To end the polling, set client-output-buffer-limit to \"%1\", or raise maxmemory.")
+        .arg(setting);
+}
+
+QString lowMemoryStatusText(const MemoryShortage& shortage)
+{
+    if (shortage.fittingLimitBytes == 0)
+        return QCoreApplication::translate("lockscope::Listening", "Polling for lack of memory: raise maxmemory");
+    return QCoreApplication::translate(
+        "lockscope::Listening", "Polling for lack of memory: lower client-output-buffer-limit");
+}
+
 QString lowMemoryText(const WatchStatus& status)
 {
-    if (!status.unsafeBufferBytes)
+    if (!status.memoryShortage)
         return {};
 
     QStringList names;
+    MemoryShortage worst = *status.memoryShortage;
     for (const NodeStatus& node : status.nodes) {
-        if (node.isMember && node.unsafeBufferBytes)
-            names += node.name;
+        if (!node.isMember || !node.memoryShortage)
+            continue;
+        names += node.name;
+        if (node.memoryShortage->roomBytes < worst.roomBytes)
+            worst = *node.memoryShortage;
     }
-    const QString servers = names.join(QStringLiteral(", "));
-    const QString reason = *status.unsafeBufferBytes == 0
-        ? QCoreApplication::translate("lockscope::Listening",
-            "Lockscope is polling %1, because subscribers have no buffer limit there (client-output-buffer-limit "
-            "pubsub), and a stalled subscription could fill the memory.")
-              .arg(servers)
-        : QCoreApplication::translate("lockscope::Listening",
-            "Lockscope is polling %1, because less memory is free there than a stalled subscription could use (%2).")
-              .arg(servers, dataSizeText(*status.unsafeBufferBytes));
-    return reason + u' '
+    const QString polling
+        = QCoreApplication::translate("lockscope::Listening", "Lockscope is polling %1 to protect its memory.")
+              .arg(names.join(QStringLiteral(", ")));
+    return polling + u' ' + memoryShortageText(worst) + u' ' + memoryRemedyText(worst) + u' '
         + textForProgram(QCoreApplication::translate("lockscope::Listening",
                              "Briefly held locks may be missed. To subscribe anyway, use --listen notifications or "
                              "--listen tracking."),
@@ -117,7 +158,7 @@ QString lowMemoryText(const WatchStatus& status)
 
 QString listenReason(const WatchStatus& status)
 {
-    if (status.unsafeBufferBytes)
+    if (status.memoryShortage)
         return lowMemoryText(status);
     if (status.listening == ListenMode::None || status.listening == ListenMode::Notifications)
         return {};

@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "locks/status/coverage.h"
 #include "locks/status/health.h"
+#include "locks/status/listentext.h"
 
 #include <QCoreApplication>
 
@@ -69,10 +70,8 @@ ListStatus listStatusAfterScan(const WatchStatus& status)
                                   : ListStatusText::tr("Live") };
     }
 
-    if (status.unsafeBufferBytes) {
-        return { ListStatus::Gap::Polling,
-            ListStatusText::tr("Polling to protect the server's memory: short holds may be missed") };
-    }
+    if (status.memoryShortage)
+        return { ListStatus::Gap::Polling, lowMemoryStatusText(*status.memoryShortage) };
     if (status.pollInterval.count() <= 0)
         return { ListStatus::Gap::Polling, ListStatusText::tr("Polling: short holds may be missed") };
     return { ListStatus::Gap::Polling,

@@ -103,6 +103,15 @@ struct ErrorCounts {
     bool canEvict = false; ///< ServerFacts::canEvict()
 };
 
+/// Why a server has no room for a subscriber, in bytes, as of the time when that was found.
+struct MemoryShortage {
+    qint64 needBytes = 0; ///< that a stalled subscription could accumulate
+    qint64 roomBytes = 0; ///< that the server could spare without refusing writes or evicting locks
+    qint64 fittingLimitBytes = 0; ///< a hard buffer limit that would end the shortage; 0: no useful limit is so low
+
+    friend bool operator==(const MemoryShortage&, const MemoryShortage&) = default;
+};
+
 /// What is told of one server, and of several as their sum.
 struct ServerStatus {
     LinkState link = LinkState::Connecting;
@@ -114,8 +123,8 @@ struct ServerStatus {
     QList<Error> troubles;
     ErrorCounts errors; ///< of one server
     ListenMode listening = ListenMode::None;
-    /// Set while the watch polls because the server has no memory for a subscriber's buffer: its limit, or 0 for none.
-    std::optional<qint64> unsafeBufferBytes;
+    /// Set while the watch polls because the server has no memory for a subscriber's buffer.
+    std::optional<MemoryShortage> memoryShortage;
     NotificationSetting notifications = NotificationSetting::Unknown;
     Completeness completeness;
     ScanSource scan; ///< of several servers the one that is worst off
@@ -209,7 +218,7 @@ struct WatchStatus : ServerStatus {
     [[nodiscard]] bool canAskForNotifications() const
     {
         const bool wanted = listenChoice == ListenChoice::Auto || listenChoice == ListenChoice::Notifications;
-        return link == LinkState::Ready && !readOnly && wanted
+        return link == LinkState::Ready && !readOnly && wanted && !memoryShortage
             && (notifications == NotificationSetting::CanBeEnabled || notifications == NotificationSetting::Declined);
     }
 };

@@ -389,6 +389,8 @@ const ConnectionSpec& Connection::spec() const { return d->link.spec(); }
 
 std::shared_ptr<const CommandGate> Connection::gate() const { return d->link.gate(); }
 
+const ConnectionOptions& Connection::options() const { return d->link.options(); }
+
 bool Connection::findsClosedCommands() const { return d->link.options().findsClosedCommands; }
 
 std::optional<ServerTraits> Connection::traits() const { return isReady() ? d->traits : std::nullopt; }

@@ -94,6 +94,7 @@ public:
     [[nodiscard]] bool isReady() const { return state() == State::Ready; }
     [[nodiscard]] const ConnectionSpec& spec() const;
     [[nodiscard]] std::shared_ptr<const CommandGate> gate() const;
+    [[nodiscard]] const ConnectionOptions& options() const;
     [[nodiscard]] bool findsClosedCommands() const; ///< ConnectionOptions::findsClosedCommands
     /// Empty until the server has replied to HELLO on the current link; a reconnection may lead to another server.
     [[nodiscard]] std::optional<ServerTraits> traits() const;

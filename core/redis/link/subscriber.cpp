@@ -2,6 +2,7 @@
 #include "redis/link/subscriber.h"
 
 #include "base/async/singleshot.h"
+#include "base/async/suspension.h"
 #include "errors/diagnosis.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/serverlink.h"
@@ -28,6 +29,7 @@ public:
         : q(owner)
         , link(*this, std::move(spec), std::move(gate), std::move(options), RespReader::subscriberStringLimit)
         , livenessTimer(&link)
+        , suspension(link, [this](bool isNow) { setSuspended(isNow); })
     {
         link.setParent(owner);
         setUpSingleShot(livenessTimer, &link, [this] { checkLiveness(); });
@@ -60,6 +62,8 @@ public:
     }
     void ping(UniqueFunction<void(Status)> handler);
     void end(ErrorKind kind, const Error& reason);
+    void openLink();
+    void setSuspended(bool isNow);
 
     struct Ping {
         UniqueFunction<void(Status)> handler; ///< empty for the pings of the liveness check
@@ -69,6 +73,7 @@ public:
     Subscriber* q;
     ServerLink link;
     QTimer livenessTimer;
+    SuspensionHook suspension;
     MessageHandler messageHandler;
     UniqueFunction<void()> runEndHandler;
     QList<QByteArray> patterns;
@@ -79,6 +84,8 @@ public:
     SteadyTime subscribedAt; ///< when the subscriptions were sent
     bool isReady = false;
     bool isSubscribed = false;
+    bool isSuspended = false;
+    bool opensOnResume = false;
     bool mayHaveMissedMessages = false; ///< during the last re-authentication
     int cuts = 0; ///< links that were closed at subscribing, one after the other
     quint64 pings = 0;
@@ -332,6 +339,34 @@ void Subscriber::Private::end(ErrorKind kind, const Error& reason)
     }
 }
 
+void Subscriber::Private::openLink()
+{
+    if (isSuspended)
+        opensOnResume = true;
+    else
+        link.open();
+}
+
+// The server would buffer every message for a stopped process. To the owner, this is a lost connection like any other.
+void Subscriber::Private::setSuspended(bool isNow)
+{
+    isSuspended = isNow;
+    if (!isSuspended) {
+        if (std::exchange(opensOnResume, false))
+            link.open();
+        return;
+    }
+    if (link.state() == Connection::State::Idle || link.state() == Connection::State::Closed)
+        return;
+
+    const Error error
+        = makeError(ErrorKind::ConnectionLost, QStringLiteral("the process was suspended"), link.endpoint());
+    opensOnResume = link.options().reconnect;
+    link.close();
+    end(error.kind, error);
+    Q_EMIT q->lost(error);
+}
+
 Subscriber::Subscriber(
     ConnectionSpec spec, std::shared_ptr<const CommandGate> gate, ConnectionOptions options, QObject* parent)
     : QObject(parent)
@@ -355,7 +390,7 @@ void Subscriber::open(const QList<QByteArray>& patterns, const QList<QByteArray>
     d->patterns = patterns;
     d->channels = channels;
     d->trackedPrefixes.reset();
-    d->link.open();
+    d->openLink();
 }
 
 void Subscriber::openTracking(const QList<QByteArray>& prefixes)
@@ -364,11 +399,12 @@ void Subscriber::openTracking(const QList<QByteArray>& prefixes)
     d->patterns.clear();
     d->channels = { invalidationChannel };
     d->trackedPrefixes = prefixes;
-    d->link.open();
+    d->openLink();
 }
 
 void Subscriber::close()
 {
+    d->opensOnResume = false;
     d->link.close();
     d->end(ErrorKind::Cancelled, d->link.lastError());
 }

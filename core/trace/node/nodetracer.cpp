@@ -5,13 +5,13 @@
 #include "base/randomtoken.h"
 #include "errors/diagnosis.h"
 #include "errors/errortext.h"
+#include "families/familyregistry.h"
 #include "redis/link/linkoptions.h"
 #include "redis/link/ownerrors.h"
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
 #include "redis/topology/neighbourcheck.h"
 #include "redis/topology/ownslots.h"
-#include "trace/guards/evictablememory.h"
 #include "trace/guards/tracesafety.h"
 #include "trace/node/tracekeyreader.h"
 
@@ -165,12 +165,13 @@ void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, con
 
 void NodeTracer::measureEvictableMemory(QByteArrayView info)
 {
-    m_load.evictableBytes = evictableBytesIn(info);
-    const qint64 wanted = evictableBytesWanted(m_load);
-    if (m_load.evictableBytes >= wanted || !m_load.deadlineRefusal.isEmpty())
+    if (evictableBytesWanted(m_load) == 0 || !m_load.deadlineRefusal.isEmpty())
         return finishAfterProbe({});
-    sampleEvictableBytes(m_control, wanted, [this](qint64 sampled) {
-        m_load.evictableBytes = std::max(m_load.evictableBytes, sampled);
+
+    const ServerFacts facts = factsIn(info);
+    m_sampler = std::make_unique<EvictableSampler>(m_control, facts, [this, facts](EvictableSample sample) {
+        sample.leaveOut([](qint32, QByteArrayView key) { return FamilyRegistry::instance().isDeclaredName(key); });
+        m_load.evictableBytes = sample.estimateBytes(facts);
         finishAfterProbe({});
     });
 }

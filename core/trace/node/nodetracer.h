@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "connections/evictablememory.h"
 #include "connections/observedserver.h"
 #include "redis/link/monitorstream.h"
 #include "redis/serverfacts.h"
@@ -107,6 +108,7 @@ private:
     Connection m_control;
     const Milliseconds m_timeout;
     std::unique_ptr<MonitorStream> m_stream;
+    std::unique_ptr<EvictableSampler> m_sampler;
     ServerDeadline m_deadline;
     TracePlan m_plan;
     OutputRate m_outputRate; // without Lockscope's own commands, which stop when it freezes

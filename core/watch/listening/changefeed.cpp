@@ -20,7 +20,8 @@ ChangeFeed::ChangeFeed(Connection& connection, const std::shared_ptr<const Comma
     : m_options(std::move(hearing))
     , m_handler(std::move(handler))
     , m_setup(connection, m_options.classes, m_options.globs, m_options.enableNotifications, [this] { update(); })
-    , m_room(connection, [this] { update(); })
+    , m_room(
+          connection, [this] { followRoom(); }, m_options.isLock)
     , m_keyspaceListener(
           connection.spec(), gate, options, m_options.globs, [this](const KeyEvent& event) { hear(event); })
     , m_trackingListener(
@@ -60,14 +61,24 @@ void ChangeFeed::begin(const ServerFacts& facts)
     if (m_options.choice == ListenChoice::Auto)
         m_room.begin(facts);
     if (needsConfig(m_options.choice))
-        m_setup.begin(facts.configReadable, facts.notifyFlags);
+        m_setup.begin(facts.configReadable, facts.notifyFlags, !mayFillServer());
     update();
 }
 
 void ChangeFeed::takeFacts(const ServerFacts& facts)
 {
-    if (m_options.choice == ListenChoice::Auto)
-        m_room.take(facts);
+    if (m_options.choice != ListenChoice::Auto)
+        return;
+
+    // The subscriptions receive nothing while they are being opened, which says nothing of the rate.
+    const bool isSubscribed = mode() != ListenMode::Polling;
+    m_room.take(facts, isSubscribed ? std::optional(traffic().bytesReceived) : std::nullopt);
+}
+
+void ChangeFeed::followRoom()
+{
+    m_setup.setUsable(!mayFillServer());
+    update();
 }
 
 void ChangeFeed::recheck()
@@ -128,7 +139,7 @@ void ChangeFeed::update()
     facts.trackingDenied = m_tracking.denied.has_value();
     facts.verbsHeard = hearsVerbs() && !m_takeover.isActive() && !m_isProofDoubted;
     facts.trackingOpen = m_tracking.open;
-    facts.mayFillServer = m_room.isUndecided() || m_room.shortage();
+    facts.mayFillServer = mayFillServer();
     applyPlan(planListening(facts));
     const ListenMode before = std::exchange(m_relied, mode());
     if (before != ListenMode::Polling && m_relied == ListenMode::Polling)
@@ -225,7 +236,7 @@ void ChangeFeed::fillStatus(WatchStatus& status) const
 {
     status.listening = mode();
     status.listenChoice = m_options.choice;
-    status.unsafeBufferBytes = m_room.shortage();
+    status.memoryShortage = m_room.shortage();
     status.trackingRefused = m_tracking.denied.has_value();
     status.notificationsRefusal = m_notifications.denied;
     status.notifications = m_notifications.denied ? NotificationSetting::Forbidden : m_setup.setting();

@@ -23,6 +23,7 @@ public:
         bool enableNotifications = false; ///< consent given beforehand
         QByteArray classes; ///< of notifications that are needed, as neededNotifyClasses() says
         QList<QByteArray> globs; ///< empty: every key
+        LockKeyTest isLock {}; ///< names the known locks, which are no room for a subscriber; may be empty
     };
     /// `connection` is for questions about the setting; the listeners have their own, with `options`.
     ChangeFeed(Connection& connection, const std::shared_ptr<const CommandGate>& gate, const ConnectionOptions& options,
@@ -34,7 +35,7 @@ public:
     void stop();
     /// Asks for the setting again: somebody may have changed it.
     void recheck();
-    /// The latest INFO reply, for the free memory.
+    /// The latest INFO reply, for the free memory and the rate of changes. Call it about once a second.
     void takeFacts(const ServerFacts& facts);
     /// Whether notifications are an option at all: only then CONFIG matters.
     [[nodiscard]] static bool needsConfig(ListenChoice choice)
@@ -81,6 +82,8 @@ private:
     [[nodiscard]] static bool isPending(const Ear& ear) { return ear.open && !ear.listener.isSubscribed(); }
 
     void connectEar(Ear& ear);
+    [[nodiscard]] bool mayFillServer() const { return m_room.isUndecided() || m_room.shortage(); }
+    void followRoom();
     void update();
     void applyPlan(const ListenPlan& plan);
     void handleSubscribed(Ear& ear);

@@ -27,13 +27,22 @@ void NotificationSetup::setSetting(NotificationSetting setting)
     m_handler();
 }
 
-void NotificationSetup::begin(bool readable, const QByteArray& flags)
+void NotificationSetup::begin(bool readable, const QByteArray& flags, bool isUsable)
 {
+    m_isUsable = isUsable;
     // Whoever hears that they can be switched on is to know that it is being done.
-    m_enabling = readable && m_consented && !m_refused;
+    m_enabling = readable && m_consented && !m_refused && m_isUsable;
     evaluate(readable, flags);
     m_enabling = false;
     if (m_setting == NotificationSetting::CanBeEnabled && m_consented)
+        enable();
+}
+
+void NotificationSetup::setUsable(bool isUsable)
+{
+    m_isUsable = isUsable;
+    const bool isOwed = isUsable && std::exchange(m_isEnablingOwed, false);
+    if (isOwed && m_consented && m_setting != NotificationSetting::Sufficient)
         enable();
 }
 
@@ -88,6 +97,10 @@ void NotificationSetup::answer(bool enableThem)
 
 void NotificationSetup::enable()
 {
+    m_isEnablingOwed = !m_isUsable;
+    if (m_isEnablingOwed)
+        return;
+
     m_enabling = true;
     const QByteArray needed = withChannels(m_channels, m_classes);
     m_connection.send(

@@ -20,8 +20,10 @@ public:
         Connection& connection, QByteArray classes, QList<QByteArray> globs, bool consented, ChangeHandler handler);
 
     /// Takes the value that the probe of a new link read; switches on if there is consent. `readable` is false where
-    /// CONFIG GET is refused.
-    void begin(bool readable, const QByteArray& flags);
+    /// CONFIG GET is refused. `isUsable`: as in setUsable().
+    void begin(bool readable, const QByteArray& flags, bool isUsable);
+    /// Whether the watch would subscribe to notifications. While it would not, consent is kept, but nothing is set.
+    void setUsable(bool isUsable);
     /// Reads the value again: somebody else may have changed it. Never sets it: that would fight with an administrator.
     /// After a refusal it pauses for minutes, because the server counts each refusal among the errors of all clients.
     void recheck();
@@ -57,6 +59,8 @@ private:
     qint64 m_sufficientUntilMs = 0;
     SteadyTime m_nextReadingAt {};
     bool m_consented;
+    bool m_isUsable = true;
+    bool m_isEnablingOwed = false; ///< until notifications are usable
     bool m_enabling = false;
     bool m_declined = false;
     bool m_refused = false; ///< CONFIG SET was tried and not allowed

@@ -1,113 +1,182 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/listening/subscriberroom.h"
+#include "families/familyregistry.h"
 
-#include <tuple>
+#include <limits>
+#include <numeric>
 #include <utility>
 
 namespace lockscope {
 
 namespace {
 
-/// A cache of this many buffer limits loses at most a tenth of its keys, and those that its policy values least.
-constexpr qint64 buffersInLargeCache = 10;
-/// Subscribing itself takes some memory, and each return to polling costs a scan.
-constexpr qint64 resubscribeMarginDivisor = 32;
+/// Between samples, the estimate follows the number of keys.
+constexpr auto longestEvictableSampleUse = 5min;
+constexpr auto shortestEvictableSampleUse = 10s;
+constexpr double populationChangeForNewSample = 0.2;
 
-/// `setting` is like `normal 0 0 0 pubsub 33554432 8388608 60`. A soft limit allows any amount for a while.
-qint64 subscriberBufferIn(const QByteArray& setting)
+quint64 evictableKeyCount(const ServerFacts& facts)
 {
-    const QList<QByteArray> words = setting.simplified().split(' ');
-    const qsizetype at = words.indexOf("pubsub");
-    bool isNumber = false;
-    const qint64 bytes = at < 0 ? 0 : words.value(at + 1).toLongLong(&isNumber);
-    return isNumber && bytes >= 0 ? bytes : usualSubscriberBufferBytes;
+    const QMap<qint32, quint64> databases = evictableKeysOf(facts);
+    return std::accumulate(databases.begin(), databases.end(), quint64(0));
 }
+
+bool hasKnownMemoryLimit(const ServerFacts& facts) { return facts.memoryLimitBytes > 0 && facts.memoryUsedBytes >= 0; }
 
 } // namespace
 
-bool lacksRoomForSubscriber(const ServerFacts& facts, qint64 bufferBytes, bool wasShort)
-{
-    if (facts.memoryLimitBytes <= 0 || facts.memoryUsedBytes < 0)
-        return false;
-    if (bufferBytes == 0)
-        return true;
-    if (facts.canEvict() && facts.memoryLimitBytes / buffersInLargeCache >= bufferBytes)
-        return false;
-
-    const qint64 freeBytes = facts.memoryLimitBytes - (facts.memoryUsedBytes - facts.memoryUncountedBytes);
-    const qint64 margin = wasShort ? bufferBytes / resubscribeMarginDivisor : 0;
-    return freeBytes - margin < bufferBytes;
-}
-
-SubscriberRoom::SubscriberRoom(Connection& connection, UniqueFunction<void()> onChanged)
+SubscriberRoom::SubscriberRoom(Connection& connection, UniqueFunction<void()> onChanged, LockKeyTest isLock)
     : m_connection(connection)
     , m_onChanged(std::move(onChanged))
+    , m_isLock(std::move(isLock))
 {
 }
 
 void SubscriberRoom::begin(const ServerFacts& facts)
 {
-    m_facts = facts;
+    takeFacts(facts);
     m_isConfigReadable = facts.configReadable;
     m_isInfoRefused = facts.infoRefusal.has_value();
-    m_isUndecided = !m_hasDecided && readsBufferLimit();
-    std::ignore = decide();
+    m_isUndecided = !m_hasDecided;
+    decide();
     recheck();
 }
 
-void SubscriberRoom::take(const ServerFacts& facts)
+void SubscriberRoom::take(const ServerFacts& facts, std::optional<quint64> receivedBytes)
 {
-    const bool wasReading = readsBufferLimit();
-    m_facts = facts;
+    const bool wasReading = readsLimits();
+    takeFacts(facts);
+    m_rate.takeReceived(receivedBytes, steadyNow());
     if (!wasReading)
         recheck();
-    if (decide())
-        m_onChanged();
+    decideAndReport();
+}
+
+void SubscriberRoom::takeFacts(const ServerFacts& facts)
+{
+    if (facts.runId != m_facts.runId || facts.memoryPolicy != m_facts.memoryPolicy) {
+        m_sampler.reset();
+        m_sampledAt.reset();
+        m_sample = {};
+    }
+    if (facts.readAtMs != m_facts.readAtMs)
+        m_rate.takeChanges(facts.changes, steadyNow());
+    m_facts = facts;
 }
 
 void SubscriberRoom::recheck()
 {
-    if (!readsBufferLimit())
+    if (m_isLock)
+        m_sample.leaveOut(m_isLock);
+    if (!readsLimits())
         return;
 
     if (readsMemoryLimit())
-        m_connection.send({ "CONFIG", "GET", "maxmemory" }, [this](const Result<ReplyView>& reply) {
-            if (reply && reply->size() == 2)
-                m_configuredLimitBytes = reply->at(1).toByteArray().toLongLong();
-        });
+        readSetting("maxmemory", m_memoryLimitSetting);
+    readSetting("maxmemory-clients", m_clientsSetting);
     m_connection.send({ "CONFIG", "GET", "client-output-buffer-limit" },
-        [this](const Result<ReplyView>& reply) { receiveLimit(reply); });
+        [this](const Result<ReplyView>& reply) { receiveBufferSetting(reply); });
 }
 
-void SubscriberRoom::receiveLimit(const Result<ReplyView>& reply)
+void SubscriberRoom::readSetting(const char* name, QByteArray& value)
+{
+    m_connection.send({ "CONFIG", "GET", name }, [&value](const Result<ReplyView>& reply) {
+        if (reply && reply->size() == 2)
+            value = reply->at(1).toByteArray();
+    });
+}
+
+void SubscriberRoom::receiveBufferSetting(const Result<ReplyView>& reply)
 {
     if (!reply && !isRefusal(reply.error()))
         return;
 
     m_isConfigReadable = reply && reply->size() == 2;
-    m_bufferBytes = m_isConfigReadable ? subscriberBufferIn(reply->at(1).toByteArray()) : usualSubscriberBufferBytes;
-    const bool wasUndecided = std::exchange(m_isUndecided, false);
-    if (decide() || wasUndecided)
-        m_onChanged();
+    m_bufferSetting = m_isConfigReadable ? reply->at(1).toByteArray() : QByteArray();
+    decideAndReport();
 }
 
-/// Returns whether the shortage has changed.
-bool SubscriberRoom::decide()
+ServerFacts SubscriberRoom::memoryFacts() const
 {
-    if (readsBufferLimit() && !m_bufferBytes)
-        return false;
-
-    m_hasDecided = true;
-    m_isUndecided = false;
-    const qint64 bytes = m_bufferBytes.value_or(usualSubscriberBufferBytes);
     ServerFacts facts = m_facts;
     if (readsMemoryLimit()) { // at most the whole limit is free
-        facts.memoryLimitBytes = m_configuredLimitBytes;
+        facts.memoryLimitBytes = m_memoryLimitSetting.toLongLong();
         facts.memoryUsedBytes = 0;
     }
-    const bool isShort = lacksRoomForSubscriber(facts, bytes, m_shortage.has_value());
-    const std::optional<qint64> shortage = isShort ? std::optional(bytes) : std::nullopt;
-    return std::exchange(m_shortage, shortage) != shortage;
+    return facts;
+}
+
+bool SubscriberRoom::dependsOnRate() const
+{
+    const ServerFacts facts = memoryFacts();
+    const qint64 largestNeed = subscriberNeedBytes(m_settings.limits, std::numeric_limits<float>::max());
+    return hasKnownMemoryLimit(facts) && largestNeed > subscriberRoomBytes(facts, m_sample.estimateBytes(facts));
+}
+
+bool SubscriberRoom::isSampleOutdated() const
+{
+    const auto population = double(evictableKeyCount(m_facts));
+    if (population == 0 || !m_sampledAt)
+        return population > 0;
+
+    const SteadyTime::duration age = steadyNow() - *m_sampledAt;
+    const auto sampled = double(m_sampledPopulation);
+    const bool hasChanged = std::abs(population - sampled) > sampled * populationChangeForNewSample;
+    return age > longestEvictableSampleUse || (age > shortestEvictableSampleUse && (hasChanged || m_sample.hasFailed));
+}
+
+void SubscriberRoom::startSample()
+{
+    m_sampledPopulation = evictableKeyCount(m_facts);
+    m_sampler = std::make_unique<EvictableSampler>(m_connection, m_facts, [this](EvictableSample sample) {
+        m_sampler.reset();
+        m_sampledAt = steadyNow();
+        sample.leaveOut([](qint32, QByteArrayView key) { return FamilyRegistry::instance().isDeclaredName(key); });
+        if (m_isLock)
+            sample.leaveOut(m_isLock);
+        // A lost connection is no news about the keys.
+        if (sample.hasFailed && !m_sample.databases.isEmpty())
+            sample.databases = m_sample.databases;
+        m_sample = std::move(sample);
+        decideAndReport();
+    });
+}
+
+/// The earlier decision stands while a reading that the rule needs is under way.
+void SubscriberRoom::decide()
+{
+    if (readsLimits() && !m_bufferSetting)
+        return;
+
+    const ServerFacts facts = memoryFacts();
+    const SubscriberLimits limits
+        = subscriberLimitsIn(m_bufferSetting.value_or(QByteArray()), m_clientsSetting, facts.memoryLimitBytes);
+    const Settings settings { limits, facts.memoryLimitBytes, facts.memoryPolicy };
+    if (std::exchange(m_settings, settings) != settings)
+        m_verdict.reset();
+
+    const qint64 need = subscriberNeedBytes(limits, m_rate.bytesPerSecond());
+    qint64 room = std::numeric_limits<qint64>::max();
+    if (hasKnownMemoryLimit(facts)) {
+        const bool needsEvictions = subscriberRoomBytes(facts, 0) < m_verdict.sufficientRoomBytes(need);
+        if (needsEvictions && !m_sampler && isSampleOutdated())
+            startSample();
+        if (needsEvictions && m_sampler)
+            return;
+        room = subscriberRoomBytes(facts, m_sample.estimateBytes(facts));
+    }
+
+    m_verdict.take(need, room, steadyNow());
+    m_hasDecided = true;
+    m_isUndecided = false;
+}
+
+void SubscriberRoom::decideAndReport()
+{
+    const std::pair before(m_isUndecided, shortage());
+    decide();
+    if (std::pair(m_isUndecided, shortage()) != before)
+        m_onChanged();
 }
 
 } // namespace lockscope

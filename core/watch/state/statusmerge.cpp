@@ -194,8 +194,8 @@ WatchStatus sumOf(const QList<WatchStatus>& parts)
     addNotifications(sum, present);
     sum.listenChoice = present.first().listenChoice;
     for (const WatchStatus& part : present) {
-        if (!sum.unsafeBufferBytes)
-            sum.unsafeBufferBytes = part.unsafeBufferBytes;
+        if (!sum.memoryShortage)
+            sum.memoryShortage = part.memoryShortage;
         sum.trackingRefused = sum.trackingRefused || part.trackingRefused;
         if (part.silentSince)
             sum.silentSince = std::min(*part.silentSince, sum.silentSince.value_or(SteadyTime::max()));

@@ -2,7 +2,6 @@
 #include "redis/link/monitorstream.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
-#include "trace/guards/evictablememory.h"
 #include "trace/guards/outputrate.h"
 #include "trace/guards/serverdeadline.h"
 #include "trace/guards/traceplan.h"
@@ -62,7 +61,6 @@ private Q_SLOTS:
     void shortensATraceThatTheServerCannotEnd();
     void keepsEveryPlanWithinItsBound();
     void measuresTheLatestSecond();
-    void countsOnlyEvictableMemory();
     void renewsAndEnforcesTheDeadline_data();
     void renewsAndEnforcesTheDeadline();
     void reportsThatADemotionCanceledTheDeadline();
@@ -169,31 +167,6 @@ void TraceGuardsTest::measuresTheLatestSecond()
     QCOMPARE(rate.bytesPerSecond(), 1000);
     rate.take(start + 1100ms, 90'100);
     QCOMPARE(rate.bytesPerSecond(), 90'000);
-}
-
-void TraceGuardsTest::countsOnlyEvictableMemory()
-{
-    const auto evictable = [](const QByteArray& policy, const QByteArray& keyspace) {
-        const QByteArray info = "used_memory_dataset:9000000\r\nmaxmemory_policy:" + policy + "\r\n" + keyspace;
-        return evictableBytesIn(info);
-    };
-    QCOMPARE(evictable("noeviction", "db0:keys=9,expires=9,avg_ttl=1\r\n"), 0);
-    QCOMPARE(evictable("allkeys-lru", "db0:keys=9,expires=0,avg_ttl=0\r\n"), 9'000'000);
-    QCOMPARE(evictable("volatile-lru", "db0:keys=9,expires=9,avg_ttl=1\r\n"), 9'000'000);
-    QCOMPARE(evictable("volatile-lru", "db0:keys=9,expires=9,avg_ttl=1\r\ndb3:keys=1,expires=0,avg_ttl=0\r\n"), 9 * 64);
-
-    const auto server = SandboxServer::start();
-    QVERIFY(server);
-    BlockingClient client((*server)->socketPath());
-    client.run({ "SET", "archive", QByteArray(1'000'000, 'a') });
-    client.run({ "SET", "page", QByteArray(10'000, 'p'), "EX", "600" });
-    qint64 sampled = -1;
-    Connection connection((*server)->spec(), std::make_shared<CommandGate>(true));
-    connection.open();
-    QTRY_VERIFY_WITH_TIMEOUT(connection.isReady(), guardPatienceMs);
-    sampleEvictableBytes(connection, 500'000, [&sampled](qint64 bytes) { sampled = bytes; });
-    QTRY_VERIFY_WITH_TIMEOUT(sampled >= 0, guardPatienceMs);
-    QCOMPARE(sampled, client.run({ "MEMORY", "USAGE", "page" }).number);
 }
 
 void TraceGuardsTest::renewsAndEnforcesTheDeadline_data()

@@ -498,7 +498,7 @@ void TestHearing::subscribesOnlyWithEnoughMemory()
         fixture.run(command.split(','));
     fixture.watch(listeningBy(listen, { "k" }));
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    QCOMPARE(fixture.engine().status().unsafeBufferBytes.has_value(), polls);
+    QCOMPARE(fixture.engine().status().memoryShortage.has_value(), polls);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening == ListenMode::Polling, polls, patience);
     QCOMPARE(subscriptions(fixture).isEmpty(), polls);
 }
@@ -518,7 +518,7 @@ void TestHearing::followsTheFreeMemory()
 
     fixture.run({ "CONFIG", "SET", "maxmemory", "0" });
     lookAtMode(fixture, ListenMode::Notifications);
-    QVERIFY(!fixture.engine().status().unsafeBufferBytes);
+    QVERIFY(!fixture.engine().status().memoryShortage);
 }
 
 QTEST_GUILESS_MAIN(TestHearing)
