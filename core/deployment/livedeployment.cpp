@@ -2,6 +2,7 @@
 #include "deployment/livedeployment.h"
 
 #include "base/async/plainthread.h"
+#include "base/async/readyfuture.h"
 #include "base/files/filefollower.h"
 #include "base/logging.h"
 #include "base/progresslog.h"
@@ -334,7 +335,7 @@ void LiveDeployment::useHostNames(const HostNames& names)
 QFuture<Result<HostNames>> LiveDeployment::hostNames()
 {
     if (!d->pods)
-        return Deployment::hostNames();
+        return readyFuture(Result<HostNames>());
     Completion<HostNames> completion(d->answers);
     QFuture<Result<HostNames>> future = completion.future();
     d->pods->read(finishing(std::move(completion)));
