@@ -365,8 +365,12 @@ void MemoryReader::readGroups(const Source& source)
     const bool isOfOtherServer = !history.periods.empty() && history.periods.back().origin == ServerOrigin::OtherServer;
     const bool isExpected = isShared || (span.wasInterrupted && !isOfOtherServer);
     addRecordedGaps(history, source, isExpected);
-    if (m_query.needsSlowdowns)
-        m_contents.slowdowns = recalledSlowdowns(recordedSlowdowns(*recording, query, history), query.sinceMs);
+    if (!m_query.needsSlowdowns)
+        return;
+
+    const QList<ActivityRow> slowdowns = recordedSlowdowns(*recording, query, history);
+    if (!recording->wasEnded()) // without all usual holds, a slowdown could be misdated
+        m_contents.slowdowns = recalledSlowdowns(slowdowns, query.sinceMs);
 }
 
 /// The failovers in a recording can show that an incident of another server belongs to a predecessor.

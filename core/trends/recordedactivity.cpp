@@ -220,19 +220,33 @@ void addEndedHolds(std::map<LockPlace, EndedGroupHolds>& byGroup, const HistoryP
     }
 }
 
+QList<ChartPeriod> gapsOfParts(const std::vector<HistoryPart>& parts)
+{
+    LockHistory joined;
+    for (const HistoryPart& part : parts) {
+        if (joined.firstMs == 0)
+            joined.firstMs = part.history->firstMs;
+        for (RecordedGap gap : part.history->gaps) {
+            if (gap.untilMs == 0 && &part != &parts.back()) // the next part knows when it ended
+                gap.untilMs = part.endMs;
+            joined.gaps.push_back(gap);
+        }
+    }
+    return gapsOf(joined, joined.firstMs);
+}
+
 /// A row for each slowdown in these consecutive parts of one recording.
 QList<ActivityRow> recordedSlowdownRows(const std::vector<HistoryPart>& parts)
 {
     std::map<LockPlace, EndedGroupHolds> byGroup;
-    SummedPeriod observed { .endMs = parts.back().endMs };
     bool wasPolled = false;
     for (const HistoryPart& part : parts) {
         addEndedHolds(byGroup, part);
-        std::ranges::copy(gapsOf(*part.history, part.history->firstMs), std::back_inserter(observed.gaps));
         wasPolled = wasPolled || part.history->wasPolled;
     }
 
     QList<ActivityRow> rows;
+    const SummedPeriod observed { .endMs = parts.back().endMs, .gaps = gapsOfParts(parts) };
     for (auto& [place, holds] : byGroup) {
         if (holds.ended.empty() || holds.group.role != LockRole::Mutex)
             continue;
@@ -327,7 +341,7 @@ QList<ActivityRow> recordedSlowdowns(Recording& recording, const HistoryQuery& q
     before.untilMs = query.sinceMs;
     before.sinceMs
         = std::min(query.sinceMs - shortestLookBackMs, query.untilMs - slowdownLookBackMs(history, query.sinceMs));
-    const LockHistory earlier = history.firstMs < query.sinceMs ? historyOf(recording, before) : LockHistory();
+    const LockHistory earlier = recording.span().firstMs < query.sinceMs ? historyOf(recording, before) : LockHistory();
     return recordedSlowdownRows(
         { { &earlier, before.sinceMs, before.untilMs }, { &history, query.sinceMs, query.untilMs } });
 }

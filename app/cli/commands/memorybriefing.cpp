@@ -51,6 +51,21 @@ RecordedIncident reportedIncident(const Problem& remembered, const ProblemReport
     return *remembered.remembered;
 }
 
+/// The activity before the observation cannot change, and reading it takes every recorded hold of the period.
+std::shared_ptr<const Recall> withActivityOf(const Recall& earlier, Recall latest)
+{
+    auto memory = std::make_shared<Recollection>(*latest.memory);
+    memory->groups = earlier.memory->groups;
+    for (const BlindSpot& gap : earlier.memory->gaps) {
+        if (!memory->gaps.contains(gap))
+            memory->gaps += gap;
+    }
+
+    latest.memory = std::move(memory);
+    latest.slowdowns = earlier.slowdowns;
+    return std::make_shared<const Recall>(std::move(latest));
+}
+
 QStringList briefedLines(const Recall& recall)
 {
     constexpr int labelWidth = 9;
@@ -87,7 +102,11 @@ MemoryBriefing::MemoryBriefing(Session& session, ObservationPeriod& period, std:
 void MemoryBriefing::brief()
 {
     // A shared recorder's recording may take long to fetch, so it follows the incidents.
-    m_recall = m_session.recall(m_query, {});
+    const bool awaitsRecording = m_session.invocation().typed.recorder.has_value();
+    RecallQuery query = m_query;
+    query.needsGroups = !awaitsRecording;
+    m_recall = m_session.recall(query, {});
+    m_hasActivity = !awaitsRecording && m_recall->has(MemorySource::Recording);
     const bool isShared = m_recall->has(MemorySource::Recorder);
     Recall related = relatedRecall(*m_recall, m_period.matcher());
 
@@ -101,7 +120,7 @@ void MemoryBriefing::brief()
         m_session.writeLine(text + u'\n');
     else if (!text.isEmpty())
         m_session.note(text);
-    if (isShared)
+    if (awaitsRecording)
         update();
     else
         m_period.remember(m_recall->memory, m_recall->problems);
@@ -114,7 +133,15 @@ qint64 MemoryBriefing::sinceMs() const
 
 void MemoryBriefing::update()
 {
-    m_recall = m_session.recall(m_query, Milliseconds(QDateTime::currentMSecsSinceEpoch() - sinceMs()));
+    RecallQuery query = m_query;
+    query.needsGroups = !m_hasActivity;
+    const std::shared_ptr<const Recall> latest
+        = m_session.recall(query, Milliseconds(QDateTime::currentMSecsSinceEpoch() - sinceMs()));
+    m_recall = m_hasActivity ? withActivityOf(*m_recall, *latest) : latest;
+
+    // Of a shared recording that has arrived only in part, the next call gets more.
+    const bool isFetched = m_recall->has(MemorySource::Recorder) && m_recall->memory->gaps.isEmpty();
+    m_hasActivity = m_hasActivity || isFetched;
     m_period.remember(m_recall->memory, m_recall->problems);
 }
 

@@ -38,6 +38,7 @@ private:
     ObservationPeriod& m_period;
     const RecallQuery m_query;
     std::shared_ptr<const Recall> m_recall; // the latest
+    bool m_hasActivity = false; // m_recall has the groups and slowdowns of a recording
 };
 
 } // namespace lockscope::cli

@@ -131,9 +131,10 @@ void CliContentionTest::aRecordedSlowdownLeadsTheDiagnosis()
     const QDir folder(fixture.cli.path(QStringLiteral("data/lockscope/recordings")));
     const QString file = folder.filePath(folder.entryList({ QStringLiteral("*.lockrec") }).value(0));
     QVERIFY(QFile::remove(file));
+    const qint64 startMs = QDateTime::currentMSecsSinceEpoch() - 300'000;
     {
         // The slowdown ended over three minutes ago.
-        WrittenRecording recording(file, QDateTime::currentMSecsSinceEpoch() - 300'000);
+        WrittenRecording recording(file, startMs);
         for (int hold = 0; hold < 600; ++hold) {
             recording.hold("lock:stock", hold >= 300 && hold < 330 ? 700 : 10);
             recording.wait(90);
@@ -143,6 +144,11 @@ void CliContentionTest::aRecordedSlowdownLeadsTheDiagnosis()
     const CliResult recent = run(QStringLiteral("diagnose --no-trace --duration 1s --since 10m --fail-on-findings"));
     QVERIFY2(recent.out.startsWith("Holds of lock:stock took 700 ms instead of 10 ms from "), recent.out.constData());
     QCOMPARE(recent.status, 0);
+
+    // The usual holds and the start of the slowdown precede this period.
+    const QString during = QDateTime::fromMSecsSinceEpoch(startMs + 40'000).toUTC().toString(Qt::ISODate);
+    const CliResult late = run(u"diagnose --no-trace --duration 1s --since " + during);
+    QCOMPARE(late.out.split('\n').first(), recent.out.split('\n').first());
 
     for (const char* options : { "--since 2m", "lock:other" }) {
         const CliResult other = run(u"diagnose --no-trace --duration 1s " + QString::fromLatin1(options));
