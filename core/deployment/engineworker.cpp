@@ -289,8 +289,8 @@ void EngineWorker::startWatch()
     if (const std::shared_ptr<HoldHistory>& holds = m_options.watch.holds)
         m_learner = std::make_unique<HoldLearner>(holds, m_options.auditFile, [this] { return m_watch->status(); });
     if (m_options.watch.receivesAnnouncements) {
-        m_announcements
-            = std::make_unique<AnnouncementListener>(*m_topology, m_gate, m_options.watch.matches, m_options.timeout);
+        m_announcements = std::make_unique<AnnouncementListener>(*m_topology, m_gate,
+            m_options.watch.hasExplicitMatch() ? m_options.watch.matches : QByteArrayList(), m_options.timeout);
         connect(m_announcements.get(), &AnnouncementListener::newsAvailable, this, &EngineWorker::scheduleDelta);
     }
     connect(m_forced.get(), &ForcedEndings::ready, this, &EngineWorker::publishTaken);

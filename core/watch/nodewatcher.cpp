@@ -109,6 +109,8 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     connect(&m_feed, &ChangeFeed::flushed, this, &NodeWatcher::handleFlush);
     connect(&m_feed, &ChangeFeed::changed, this, &NodeWatcher::handleHearingChanged);
     m_feed.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
+    if (!m_options.follow) // in a cluster, each direct read costs a redirect on the other masters
+        m_passes.preferDirectReads();
     if (spec.scanOnReplica)
         m_passes.useReplica(m_replica);
     m_search.setHandlers(

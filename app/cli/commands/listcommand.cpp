@@ -216,6 +216,8 @@ QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) cons
         return Cli::tr("%1 possibly stuck (total: %2)").arg(snapshot.locks.size()).arg(all);
     if (!m_choice.filter)
         return all;
+    if (invocation().deployment.watch.matchesOnlyLimitScan)
+        return Cli::tr("%1 matching (among the filter's keys: %2)").arg(lockCount(snapshot)).arg(all);
     return Cli::tr("%1 matching (total: %2)").arg(lockCount(snapshot)).arg(all);
 }
 
@@ -313,6 +315,8 @@ Result<int> ListCommand::run(Session& session)
         return tellPast(session);
     invocation().deployment.presumesAges = true;
     invocation().deployment.watch.samplesAllPossible = m_choice.filter.has_value();
+    if (m_choice.filter && !m_stuck) // some evidence against a lock comes from its peers
+        narrowScan(invocation().deployment.watch, *m_choice.filter);
     Result<LockSnapshot> snapshot = isWatched() ? session.listAfter(m_duration) : session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());

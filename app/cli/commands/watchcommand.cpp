@@ -176,6 +176,8 @@ Result<int> Watch::run()
 {
     if (!m_onScreen)
         m_session.invocation().deployment.watch.mostEvents = mostEvents;
+    if (!m_onScreen && m_wishes.choice.filter) // on the screen, the operator can change the filter
+        narrowScan(m_session.invocation().deployment.watch, *m_wishes.choice.filter);
     m_session.invocation().deployment.watch.receivesAnnouncements = true;
     if (const Status opened = m_session.open(); !opened)
         return fail(opened.error());

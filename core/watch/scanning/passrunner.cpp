@@ -299,16 +299,16 @@ void PassRunner::beginScan(const Result<ReplyView>& size)
     m_keysExpected = size ? quint64(std::max<qint64>(size->toInteger(), 0)) : 0;
     m_phase = Phase::Scanning;
     m_selector.beginScan(m_keysExpected, m_deep || (m_link && !m_thorough), m_thorough);
-    if (m_isScanRefused)
+    if (m_readsDirectly)
         readLiteralKeys();
     else
         m_scanner.start(m_pace, m_keysExpected, m_thorough);
 }
 
-/// Takes the place of the scan where SCAN is refused, as by twemproxy.
+/// Takes the place of the scan if that is preferred, or where SCAN is refused, as by twemproxy.
 void PassRunner::readLiteralKeys()
 {
-    m_isScanRefused = true;
+    m_readsDirectly = true;
     for (const QByteArray& key : m_literalKeys)
         receiveKey(key);
     m_phase = Phase::Reading;
@@ -421,7 +421,7 @@ Completeness PassRunner::progress() const
     Completeness result;
     result.pass = m_pass;
     result.passRunning = isRunning();
-    result.keysScanned = m_scanner.keysScanned();
+    result.keysScanned = m_readsDirectly ? quint64(m_literalKeys.size()) : m_scanner.keysScanned();
     result.keysExpected = m_keysExpected;
     result.completedAt = m_completedAt;
     result.passTime = m_passTime;

@@ -39,6 +39,8 @@ public:
     /// Asks whether a command such as SWAPDB may have changed keys without an announcement since the last pass began.
     /// The answer is also true if the server does not tell. `handler` is called exactly once.
     void checkSilentChanges(UniqueFunction<void(bool)> handler);
+    /// Reads the keys of globs without wildcards directly, instead of scanning for them. Call it before start().
+    void preferDirectReads() { m_readsDirectly = !m_literalKeys.isEmpty(); }
     /// The master's kind of cursor; see Scanner::allowSplit(). Opaque also prevents a split on a replica.
     void allowSplit(ScanCursor kind) { m_masterCursor = kind; }
     /// Stops the backfill, too.
@@ -90,7 +92,7 @@ private:
     KnownNonLocks& m_nonLocks;
     const bool m_isEveryKeyWanted; ///< the operator named no keys
     const QByteArrayList m_literalKeys; ///< all that the operator's globs can match; empty if a glob has a wildcard
-    bool m_isScanRefused = false;
+    bool m_readsDirectly = false; ///< m_literalKeys, instead of a scan
     Scanner m_scanner;
     KeySelector m_selector;
     Backfill m_backfill;
