@@ -132,8 +132,14 @@ void NodeExamination::examineRoom()
 {
     const Words bufferSetting = settingCommand("client-output-buffer-limit");
     const bool isWanted = m_answers.has(bufferSetting) && m_answers.facts().memoryLimitBytes != 0;
-    if (!isWanted || m_answers.failure)
+    // While writes are paused, every further command would wait behind the script.
+    const Result<KeptReply>& script = m_answers.answer(scriptProbe());
+    const bool isBlocked = !script && meansLostLink(script.error());
+    if (!isWanted || isBlocked || m_answers.failure)
         return finish();
+
+    // A reading that fails is not repeated here, as it is by a watch.
+    QTimer::singleShot(changeRatePeriod + 2 * m_connection.options().commandTimeout, this, &NodeExamination::finish);
 
     ServerFacts facts = m_answers.facts();
     facts.infoRefusal = m_answers.infoRefusal();

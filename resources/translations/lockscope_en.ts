@@ -845,6 +845,13 @@
             <numerusform>%n job queues were read only in part, including %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>the server evicted %n keys during the listing; some of them may have been locks</source>
+        <translation>
+            <numerusform>the server evicted %n key during the listing; it may have been a lock</numerusform>
+            <numerusform>the server evicted %n keys during the listing; some of them may have been locks</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DataSize</name>

@@ -2647,6 +2647,14 @@
         <source>%1. Fix the rules file.</source>
         <translation>%1。请修复规则文件。</translation>
     </message>
+    <message>
+        <source>Short holds and their expiries may be missed, because Lockscope polls for lack of memory</source>
+        <translation>Lockscope 因内存不足而轮询，可能漏掉短暂的持有及其过期</translation>
+    </message>
+    <message>
+        <source>Lockscope no longer polls for lack of memory</source>
+        <translation>Lockscope 不再因内存不足而轮询</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>
@@ -10444,6 +10452,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Node</source>
         <translation>节点</translation>
     </message>
+    <message>
+        <source>%1 matching (among the filter&apos;s keys: %2)</source>
+        <translation>%1 个匹配（在筛选条件指定的键中：%2）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ClientTable</name>
@@ -12065,6 +12077,12 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>keys changed too fast to be read, so locks without lock-like names may be missing</source>
         <translation>键的变更过快，未能全部读取，因此名称不像锁的锁可能缺失</translation>
+    </message>
+    <message numerus="yes">
+        <source>the server evicted %n keys during the listing; some of them may have been locks</source>
+        <translation>
+            <numerusform>服务器在列出期间淘汰了 %n 个键，其中可能有锁</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13836,6 +13854,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>To send fewer commands, give the connection key patterns, or lower the server load in Preferences.</source>
         <translation>要减少命令数，请为连接指定键模式，或在首选项中降低服务器负载。</translation>
+    </message>
+    <message>
+        <source>Lockscope polls this server for lack of memory</source>
+        <translation>Lockscope 因内存不足而轮询此服务器</translation>
+    </message>
+    <message>
+        <source>Unless you choose another change detection method, Lockscope misses short holds, and their expiries raise no alert.</source>
+        <translation>除非选择其他变更检测方式，否则 Lockscope 会漏掉短暂的持有，其过期也不会触发告警。</translation>
     </message>
 </context>
 <context>
@@ -18648,10 +18674,6 @@ To declare what is normal for some keys, add lines like these to
         <source>Live · large key groups are only spot-checked</source>
         <translation>实时 · 大型键组仅抽查</translation>
     </message>
-    <message>
-        <source>Polling to protect the server&apos;s memory: short holds may be missed</source>
-        <translation>为保护服务器内存而轮询：可能漏掉短暂的持有</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::Listening</name>
@@ -18728,20 +18750,36 @@ To declare what is normal for some keys, add lines like these to
         <translation>键变化太快，Lockscope 无法在速率限制内全部读取。名称不像锁的短期锁可能会被遗漏。要包含这些锁，请将其加入连接的键模式，或声明其锁组件。</translation>
     </message>
     <message>
-        <source>Lockscope is polling %1, because subscribers have no buffer limit there (client-output-buffer-limit pubsub), and a stalled subscription could fill the memory.</source>
-        <translation>Lockscope 正在轮询 %1，因为该服务器未限制订阅者的缓冲区（client-output-buffer-limit pubsub），停滞的订阅可能占满内存。</translation>
-    </message>
-    <message>
-        <source>Lockscope is polling %1, because less memory is free there than a stalled subscription could use (%2).</source>
-        <translation>Lockscope 正在轮询 %1，因为该服务器的可用内存少于停滞的订阅可能占用的内存（%2）。</translation>
-    </message>
-    <message>
         <source>Briefly held locks may be missed. To subscribe anyway, use --listen notifications or --listen tracking.</source>
         <translation>可能漏掉短暂持有的锁。若仍要订阅，请使用 --listen notifications 或 --listen tracking。</translation>
     </message>
     <message>
         <source>To subscribe anyway, choose the change detection method of the connection.</source>
         <translation>若仍要订阅，请为该连接选择变更检测方式。</translation>
+    </message>
+    <message>
+        <source>A stalled subscription could use %1, but the server can spare only %2.</source>
+        <translation>停滞的订阅可能占用 %1，但服务器只能腾出 %2。</translation>
+    </message>
+    <message>
+        <source>To end the polling, raise maxmemory until more is free than client-output-buffer-limit allows a subscriber.</source>
+        <translation>要结束轮询，请调高 maxmemory，使可用内存多于 client-output-buffer-limit 允许订阅者占用的内存。</translation>
+    </message>
+    <message>
+        <source>To end the polling, set client-output-buffer-limit to &quot;%1&quot;, or raise maxmemory.</source>
+        <translation>要结束轮询，请将 client-output-buffer-limit 设为 &quot;%1&quot;，或调高 maxmemory。</translation>
+    </message>
+    <message>
+        <source>Polling for lack of memory: raise maxmemory</source>
+        <translation>因内存不足而轮询：请调高 maxmemory</translation>
+    </message>
+    <message>
+        <source>Polling for lack of memory: lower client-output-buffer-limit</source>
+        <translation>因内存不足而轮询：请调低 client-output-buffer-limit</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling %1 to protect its memory.</source>
+        <translation>Lockscope 正在轮询 %1，以保护其内存。</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "cli/tui/boardcolumns.h"
 #include "errors/errortext.h"
 #include "locks/status/health.h"
+#include "locks/status/listentext.h"
 
 #include <QDateTime>
 
@@ -35,6 +36,8 @@ QString hearingText(const WatchStatus& status)
             + (status.error ? errorMessage(*status.error) : QString());
     if (health == Health::Connecting || status.listening == ListenMode::None)
         return Cli::tr("connecting");
+    if (status.memoryShortage)
+        return lowMemoryStatusText(*status.memoryShortage);
     return status.listening == ListenMode::Notifications ? Cli::tr("live")
         : status.listening == ListenMode::Tracking
         ? Cli::tr("live (client tracking): releases and expirations are inferred")

@@ -2,6 +2,7 @@
 #include "base/text/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "watch/listening/roomrule.h"
 
 namespace lockscope {
 
@@ -33,6 +34,11 @@ std::optional<Limits> pubsubLimits(const QByteArray& text)
     return Limits { words.at(at + 1).toLongLong(), words.at(at + 2).toLongLong(), words.at(at + 3).toLongLong() };
 }
 
+bool hasRoomForUsualLimits(const ServerFacts& facts)
+{
+    return facts.memoryLimitBytes <= 0 || subscriberRoomBytes(facts, 0) >= SubscriberLimits().hardBytes;
+}
+
 /// How much a subscriber may fall behind before it is cut off.
 class BuffersCheck final : public Check {
 public:
@@ -57,14 +63,16 @@ public:
         const qint64 cut = node.infoNumber("client_output_buffer_limit_disconnections", 0);
         if (cut > 0)
             evidence += DoctorText::tr(", %1 clients disconnected since startup", nullptr, pluralCount(cut)).arg(cut);
-        judgeLimits(*limits, cut, evidence, findings);
+        judgeLimits(*limits, hasRoomForUsualLimits(node.facts()), cut, evidence, findings);
     }
 
 private:
     static QString limitText(qint64 bytes) { return bytes == 0 ? DoctorText::tr("none") : sizeText(bytes); }
-    static void judgeLimits(const Limits& limits, qint64 cut, const QString& evidence, FindingList& findings)
+    static void judgeLimits(
+        const Limits& limits, bool hasRoom, qint64 cut, const QString& evidence, FindingList& findings)
     {
-        const bool isTight = limits.isTight();
+        // Low limits are what lets a small server keep its subscribers at all.
+        const bool isTight = limits.isTight() && hasRoom;
         const bool isEndless = limits.hard == 0 && limits.soft == 0;
         if (!isTight && !isEndless && cut == 0) {
             findings.add(Severity::Ok, DoctorText::tr("Subscriber buffers can absorb short bursts"), evidence);

@@ -1,11 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
+#include "locks/status/listentext.h"
 #include "watch/listening/notifyflags.h"
 
 namespace lockscope {
 
 namespace {
+
+void reportPolling(const MemoryShortage& shortage, const ServerFacts& facts, FindingList& findings)
+{
+    Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Lockscope polls this server for lack of memory"),
+        memoryShortageText(shortage));
+    finding.why = DoctorText::tr("Unless you choose another change detection method, Lockscope misses short holds, and "
+                                 "their expiries raise no alert.");
+    finding.mend = memoryRemedyText(shortage);
+
+    const QString setting = fittingBufferSetting(shortage);
+    const qint64 enoughBytes = std::max(facts.memoryLimitBytes, facts.memoryUsedBytes) + 2 * shortage.needBytes;
+    finding.commands
+        = { setting.isEmpty() ? QStringLiteral("CONFIG SET maxmemory %1").arg(enoughBytes)
+                              : QStringLiteral("CONFIG SET client-output-buffer-limit \"%1\"").arg(setting) };
+}
 
 /// Whether the server tells of changes of locks.
 class NotificationsCheck final : public Check {
@@ -17,6 +33,9 @@ public:
     }
     void judge(const NodeAnswers& node, FindingList findings) const override
     {
+        if (node.memoryShortage)
+            reportPolling(*node.memoryShortage, node.facts(), findings);
+
         const ServerSetting flags = node.setting("notify-keyspace-events");
         if (!flags.value) {
             Finding& finding = findings.addUnreadable(DoctorText::tr("Keyspace notifications"),
@@ -33,7 +52,8 @@ public:
         const QByteArray missing = missingNotifyClasses(needed, *flags.value);
         const QString evidence = DoctorText::tr("notify-keyspace-events \"%1\"").arg(serverText(*flags.value));
         if (missing.isEmpty()) {
-            findings.add(Severity::Ok, DoctorText::tr("The server reports all lock changes"), evidence);
+            if (!node.memoryShortage)
+                findings.add(Severity::Ok, DoctorText::tr("The server reports all lock changes"), evidence);
             return;
         }
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not report lock changes"),

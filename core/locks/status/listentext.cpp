@@ -116,8 +116,8 @@ QString memoryRemedyText(const MemoryShortage& shortage)
     const QString setting = fittingBufferSetting(shortage);
     if (setting.isEmpty())
         return QCoreApplication::translate("lockscope::Listening",
-            "To end the polling, raise maxmemory. The lower client-output-buffer-limit is for pubsub, the less memory "
-            "must be free.");
+            "To end the polling, raise maxmemory until more is free than client-output-buffer-limit allows a "
+            "subscriber.");
     return QCoreApplication::translate(
         "lockscope::Listening", "To end the polling, set client-output-buffer-limit to \"%1\", or raise maxmemory.")
         .arg(setting);
