@@ -8,6 +8,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace lockscope {
@@ -20,6 +21,8 @@ constexpr qsizetype mostSampledDatabases = 4;
 constexpr qsizetype evictableSamplePage = 100;
 constexpr int mostEvictableSamplePages = 10;
 constexpr size_t wantedEvictableKeys = 80;
+
+bool isNamedLikeALock(const QByteArray& name) { return lockWordIn(name) != LockWord::None; }
 
 quint64 keyTotalOf(const QMap<qint32, quint64>& databases)
 {
@@ -161,18 +164,29 @@ void EvictableSampler::scan()
     });
 }
 
-void EvictableSampler::selectEvictable(const QByteArrayList& names)
+void EvictableSampler::selectEvictable(QByteArrayList names)
 {
-    const bool areAllEvictable
-        = evictableKeysOf(m_facts).value(m_spec.database) == m_facts.databases.value(m_spec.database);
-    if (areAllEvictable || names.isEmpty()) {
-        m_unmeasured = names;
+    const auto evictable = double(evictableKeysOf(m_facts).value(m_spec.database));
+    const double share = evictable / std::max(double(m_facts.databases.value(m_spec.database)), evictable);
+    const auto others = std::ranges::stable_partition(names, isNamedLikeALock);
+    if (share == 1 || others.empty() || !m_canReadTtl.value_or(true)) {
+        // If the TTLs are unknown, the locks are presumed to be among the keys that have one.
+        m_unmeasured = names.mid(0, qsizetype(std::ceil(share * double(names.size()))));
         return measure();
     }
 
+    // An ACL often permits only the keys of locks, and each refusal counts among the server's errors.
+    if (!m_canReadTtl.has_value()) {
+        return send({ "PTTL", others.front() }, [this, names](const Result<ReplyView>& ttl) {
+            m_canReadTtl = ttl.has_value();
+            selectEvictable(names);
+        });
+    }
+
     m_pending = names.size();
-    for (const QByteArray& name : names) {
+    for (const QByteArray& name : std::as_const(names)) {
         send({ "PTTL", name }, [this, name](const Result<ReplyView>& ttl) {
+            m_canReadTtl = *m_canReadTtl && ttl.has_value();
             if (ttl && ttl->toInteger() > 0)
                 m_unmeasured += name;
             if (--m_pending == 0)
@@ -187,11 +201,11 @@ void EvictableSampler::measure()
     std::vector<EvictableSample::Key>& keys = m_sample.databases[m_spec.database];
     QByteArrayList batch;
     for (const QByteArray& name : std::exchange(m_unmeasured, {})) {
-        if (lockWordIn(name) != LockWord::None)
+        if (isNamedLikeALock(name))
             keys.push_back({ name, 0 });
         else if (isRefused)
             keys.push_back({ name, presumedKeyBytes() });
-        else if (m_canMeasure.has_value() || batch.isEmpty()) // a refusal counts among the server's errors, so try one
+        else if (m_canMeasure.has_value() || batch.isEmpty()) // the first key tests the permission
             batch += name;
         else
             m_unmeasured += name;
@@ -206,7 +220,7 @@ void EvictableSampler::measure()
 
 void EvictableSampler::takeSize(const QByteArray& name, const Result<ReplyView>& reply)
 {
-    m_canMeasure = m_canMeasure.value_or(reply.has_value());
+    m_canMeasure = m_canMeasure.value_or(true) && reply.has_value();
     m_sample.databases[m_spec.database].push_back({ name, reply ? reply->toInteger() : presumedKeyBytes() });
     if (--m_pending == 0)
         measure();

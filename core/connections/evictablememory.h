@@ -46,7 +46,7 @@ public:
 private:
     void beginDatabase();
     void scan();
-    void selectEvictable(const QByteArrayList& names);
+    void selectEvictable(QByteArrayList names);
     void measure();
     void takeSize(const QByteArray& name, const Result<ReplyView>& reply);
     void endDatabase();
@@ -66,6 +66,7 @@ private:
     int m_pages = 0;
     qsizetype m_pending = 0;
     std::optional<bool> m_canMeasure; ///< whether MEMORY USAGE is permitted; empty until its first reply
+    std::optional<bool> m_canReadTtl; ///< the same for PTTL
     std::unique_ptr<Connection> m_connection;
 };
 

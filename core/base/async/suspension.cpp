@@ -18,6 +18,7 @@ constexpr int suspensionPatienceMs = 5000;
 struct SuspensionHooks {
     std::mutex mutex;
     QSet<SuspensionHook*> all;
+    bool isSuspended = false;
 };
 
 SuspensionHooks& suspensionHooks()
@@ -34,6 +35,10 @@ SuspensionHook::SuspensionHook(QObject& context, std::function<void(bool)> handl
 {
     const std::scoped_lock lock(suspensionHooks().mutex);
     suspensionHooks().all.insert(this);
+    // An owner may react to the suspension by making a new participant.
+    if (suspensionHooks().isSuspended)
+        QMetaObject::invokeMethod(
+            &m_context, [this] { m_handler(true); }, Qt::QueuedConnection);
 }
 
 SuspensionHook::~SuspensionHook()
@@ -46,6 +51,7 @@ SuspensionHook::~SuspensionHook()
 void SuspensionHook::tellAll(bool isSuspended, const std::shared_ptr<void>& ticket)
 {
     const std::scoped_lock lock(suspensionHooks().mutex);
+    suspensionHooks().isSuspended = isSuspended;
     for (SuspensionHook* hook : std::as_const(suspensionHooks().all)) {
         if (hook->m_context.thread() == QThread::currentThread())
             continue;

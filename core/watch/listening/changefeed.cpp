@@ -98,6 +98,7 @@ void ChangeFeed::recheck()
 void ChangeFeed::stop()
 {
     m_takeover.stop();
+    m_room.stop();
     for (Ear* ear : { &m_notifications, &m_tracking }) {
         ear->open = false;
         ear->listener.close();

@@ -20,6 +20,8 @@ public:
     void take(const ServerFacts& facts, std::optional<quint64> receivedBytes);
     /// Reads the server's settings again, if they matter.
     void recheck();
+    /// Abandons a sample that is being taken. The decision stands until begin().
+    void stop() { m_sampler.reset(); }
 
     /// The first decision awaits the settings or a sample of the keys.
     [[nodiscard]] bool isUndecided() const { return m_isUndecided; }

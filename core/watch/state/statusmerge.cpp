@@ -76,6 +76,7 @@ void addServer(WatchStatus& total, const WatchStatus& part)
         total.serverVersion = part.serverVersion;
         total.serverRole = part.serverRole;
     }
+    total.errors.evictedWhileWatched = std::max(total.errors.evictedWhileWatched, part.errors.evictedWhileWatched);
     total.clockOffset = total.clockOffset ? total.clockOffset : part.clockOffset;
     total.roundTrip = total.roundTrip ? total.roundTrip : part.roundTrip;
     addFingerprints(total.fingerprints, part.fingerprints);

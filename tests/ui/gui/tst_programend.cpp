@@ -21,6 +21,7 @@ private Q_SLOTS:
     void givesBackWhatIsHeld_data();
     void givesBackWhatIsHeld();
     void isNotKeptByASilentServer();
+    void closesItsSubscriptionsWhileSuspended();
     void takesItsSandboxAlong();
     void endsCleanlyWithoutItsDisplay();
     void deploymentsAreRetriedAndRestored();
@@ -78,6 +79,29 @@ void ProgramEndTest::isNotKeptByASilentServer()
     startHolding(**server);
     (*server)->suspend();
     QCOMPARE(m_program->endBy(SIGTERM), SIGTERM);
+}
+
+void ProgramEndTest::closesItsSubscriptionsWhileSuspended()
+{
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto server = SandboxServer::start(options);
+    VERIFY_RESULT(server);
+    BlockingClient client((*server)->socketPath());
+    const auto subscribers = [&client] { return client.run({ "CLIENT", "LIST", "TYPE", "pubsub" }).text; };
+    start({ QStringLiteral("--uri"), (*server)->tcpSpec().redactedUri() });
+    QTRY_VERIFY_WITH_TIMEOUT(subscribers().contains("lockscope-events"), 60000);
+
+    const auto id = pid_t(m_program->process().processId());
+    const auto isStopped = [id] {
+        QFile status(QStringLiteral("/proc/%1/stat").arg(id));
+        return status.open(QIODevice::ReadOnly) && status.readAll().contains(") T ");
+    };
+    ::kill(id, SIGTSTP);
+    QTRY_VERIFY_WITH_TIMEOUT(isStopped(), 60000);
+    QTRY_COMPARE_WITH_TIMEOUT(subscribers(), "", 60000);
+    ::kill(id, SIGCONT);
+    QTRY_VERIFY_WITH_TIMEOUT(subscribers().contains("lockscope-events"), 60000);
 }
 
 void ProgramEndTest::takesItsSandboxAlong()

@@ -507,8 +507,9 @@ void AnswerLineTest::lowMemoryAndEvictionsAreSaid()
     live.cli.ask({ "SET", "page:1", "<html>", "EX", "600" });
     live.cli.ask({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
     live.cli.ask({ "CONFIG", "SET", "maxmemory", "30mb" });
+    live.cli.ask({ "CONFIG", "SET", "client-output-buffer-limit", "pubsub 32mb 0 0" });
     QTRY_VERIFY_WITH_TIMEOUT(
-        live.part<QAbstractButton>("statusItem")->text().contains(u"the server's memory"), answerPatience);
+        live.part<QAbstractButton>("statusItem")->text().contains(u"client-output-buffer-limit"), answerPatience);
 
     live.action(ActionId::Diagnose)->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(live.part<TraceFlow>()->step(), TraceFlow::Step::AwaitingConsent, answerPatience);

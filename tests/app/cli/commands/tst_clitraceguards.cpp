@@ -352,7 +352,7 @@ void CliTraceGuardsTest::anUnreadMasterIsNoPass()
 
 void CliTraceGuardsTest::aWatchSaysWhyItPolls()
 {
-    TraceFixture fixture(program, commandWords("--maxmemory 20mb"));
+    TraceFixture fixture(program, commandWords("--maxmemory 12mb"));
     fixture.cli.setEnvironment(QStringLiteral("XDG_DATA_HOME"), fixture.cli.path(QStringLiteral("data")));
     for (const char* command : { "watch", "record", "watch --listen tracking", "record --listen notifications" }) {
         const auto process = fixture.cli.startWithProgress(commandWords(command));
@@ -360,10 +360,10 @@ void CliTraceGuardsTest::aWatchSaysWhyItPolls()
         process->terminate();
         const QByteArray said = CliFixture::finish(*process).err;
         const qsizetype notes = QByteArray(command).contains("--listen") ? 0 : 1;
-        QVERIFY2(said.count("less memory is free") == notes, said.constData());
+        QVERIFY2(said.count("to protect its memory") == notes, said.constData());
     }
     const QStringList diagnose = commandWords("diagnose --no-trace --duration 1s");
-    QVERIFY(fixture.cli.run(diagnose).err.contains("less memory is free"));
+    QVERIFY(fixture.cli.run(diagnose).err.contains("to protect its memory"));
     QCOMPARE(fixture.cli.run(diagnose + commandWords("--listen tracking")).err, "");
 }
 

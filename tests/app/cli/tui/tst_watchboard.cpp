@@ -503,7 +503,10 @@ void WatchBoardTest::itStopsAndGoesOn()
     };
     QTRY_VERIFY_WITH_TIMEOUT(isStopped(), 20000);
     QVERIFY(board->terminal.waitFor("\x1b[?1049l"));
+    const auto subscribers = [this] { return m_cli->ask({ "CLIENT", "LIST", "TYPE", "pubsub" }); };
+    QTRY_COMPARE_WITH_TIMEOUT(subscribers(), "", 20000);
     ::kill(pid_t(board->process->processId()), SIGCONT);
+    QTRY_VERIFY_WITH_TIMEOUT(subscribers().contains("lockscope-events"), 20000);
     QTRY_VERIFY_WITH_TIMEOUT(!isLineMode(), 20000);
     board->terminal.type("!");
     QVERIFY(board->terminal.waitUntilGone(QStringLiteral("lock:orders:42")));

@@ -472,20 +472,25 @@ void TestHearing::subscribesOnlyWithEnoughMemory_data()
                          ListenChoice listen = ListenChoice::Auto) { QTest::newRow(name) << setup << listen << polls; };
     const QByteArray limit = ";CONFIG,SET,client-output-buffer-limit,pubsub ";
     const QByteArray evicts = ";CONFIG,SET,maxmemory-policy,allkeys-lru";
-    // A value of 12 MB leaves less than the buffer limit free.
-    const QByteArray filled = "SETRANGE,page,12000000,x;CONFIG,SET,maxmemory,";
-    row("little memory", "CONFIG,SET,maxmemory,20mb", true);
-    row("enough memory", "CONFIG,SET,maxmemory,64mb", false);
-    row("small limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0", false);
-    row("no limit", "CONFIG,SET,maxmemory,1gb" + limit + "0 0 0", true);
-    row("unknown limit", "CONFIG,SET,maxmemory,20mb" + limit + "4mb 0 0;ACL,SETUSER,default,-config", true);
-    row("little memory, no INFO", "CONFIG,SET,maxmemory,20mb;ACL,SETUSER,default,-info", true);
+    const QByteArray small = "CONFIG,SET,maxmemory,12mb";
+    // Values of 13.5 MB leave less than the buffer limit free.
+    const QByteArray filled
+        = "SETRANGE,page,12000000,x;SETRANGE,more,1500000,x;CONFIG,SET,maxmemory,15mb" + limit + "1536kb 0 0";
+    row("little memory", small, true);
+    row("empty server of 25 MB", "CONFIG,SET,maxmemory,25mb", false);
+    row("empty server of 25 MB, no CONFIG", "CONFIG,SET,maxmemory,25mb;ACL,SETUSER,default,-config", false);
+    row("small limit", small + limit + "4mb 0 0", false);
+    row("no soft limit", "CONFIG,SET,maxmemory,25mb" + limit + "32mb 0 0", true);
+    row("no limit, much memory", "CONFIG,SET,maxmemory,1gb" + limit + "0 0 0", false);
+    row("no limit, little memory", "CONFIG,SET,maxmemory,25mb" + limit + "0 0 0", true);
+    row("unknown limit", small + limit + "4mb 0 0;ACL,SETUSER,default,-config", true);
+    row("little memory, no INFO", small + ";ACL,SETUSER,default,-info", true);
     row("enough memory, no INFO", "CONFIG,SET,maxmemory,64mb;ACL,SETUSER,default,-info", false);
-    row("small cache", "CONFIG,SET,maxmemory,20mb" + evicts, true);
-    row("large cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x" + evicts, false);
-    row("large, but no cache", filled + "15mb" + limit + "1536kb 0 0;SETRANGE,more,1500000,x", true);
-    row("--listen notifications", "CONFIG,SET,maxmemory,20mb", false, ListenChoice::Notifications);
-    row("--listen tracking", "CONFIG,SET,maxmemory,20mb", false, ListenChoice::Tracking);
+    row("small cache", small + evicts, true);
+    row("large cache", filled + evicts, false);
+    row("large, but no cache", filled, true);
+    row("--listen notifications", small, false, ListenChoice::Notifications);
+    row("--listen tracking", small, false, ListenChoice::Tracking);
 }
 
 void TestHearing::subscribesOnlyWithEnoughMemory()
@@ -510,7 +515,7 @@ void TestHearing::followsTheFreeMemory()
     lookAtMode(fixture, ListenMode::Notifications);
 
     fixture.run({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
-    fixture.run({ "CONFIG", "SET", "maxmemory", "20mb" });
+    fixture.run({ "CONFIG", "SET", "maxmemory", "12mb" });
     lookAtMode(fixture, ListenMode::Polling);
     QTRY_VERIFY_WITH_TIMEOUT(subscriptions(fixture).isEmpty(), patience);
     fixture.run({ "SET", "k", "t", "PX", "60000" });
