@@ -219,7 +219,13 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     file.close();
     QCOMPARE(run("alerts").status, 3);
     recorder = record();
-    QTRY_VERIFY_WITH_TIMEOUT(alerts().isEmpty() && run("alerts").status == 0, 20000);
+    // One call must give both, because the output is also empty while the damaged file makes the command fail.
+    const auto hasNoAlerts = [this] {
+        const CliResult result = run("alerts --json");
+        return result.status == 0 && result.lines().isEmpty();
+    };
+    QTRY_VERIFY(hasNoAlerts());
+    QCOMPARE(run("alerts").status, 0);
     recorder->terminate();
     const CliResult result = CliFixture::finish(*recorder);
     QVERIFY2(result.err.contains(QByteArray(state.toUtf8() + ".damaged")), result.err.constData());
