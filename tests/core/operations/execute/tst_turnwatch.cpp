@@ -21,9 +21,10 @@ namespace {
     if (!QTest::qWaitFor([&connection] { return connection.isReady(); }))
         return false;
 
-    const auto ping = std::make_shared<Outcome>();
-    connection.send({ "PING" }, [ping](Result<ReplyView> reply) { ping->handler()(std::move(reply)); });
-    return QTest::qWaitFor([&ping] { return ping->calls > 0; }) && !ping->error;
+    // The scripted server would reply to a PING ahead of earlier commands.
+    const auto last = std::make_shared<Outcome>();
+    connection.send({ "DBSIZE" }, [last](Result<ReplyView> reply) { last->handler()(std::move(reply)); });
+    return QTest::qWaitFor([&last] { return last->calls > 0; }) && !last->error;
 }
 
 } // namespace
@@ -65,7 +66,7 @@ void TurnWatchTest::init()
 {
     m_rig = std::make_unique<Rig>();
     m_rig->holdingServer.addConnection(ScriptedServer::handshake().answerAllWith(":60000\r\n"));
-    m_rig->silentServer.addConnection(ScriptedServer::handshake().expect("PING").send("+PONG\r\n"));
+    m_rig->silentServer.addConnection(ScriptedServer::handshake().expect("DBSIZE").send(":0\r\n"));
     connectToHoldingServer();
     m_rig->silent.emplace(m_rig->silentServer.spec(), openGate(true), patient());
     QVERIFY(hasAllReplies(*m_rig->holding) && hasAllReplies(*m_rig->silent));
