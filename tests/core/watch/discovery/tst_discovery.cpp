@@ -112,7 +112,7 @@ std::unique_ptr<LiveDeployment> DiscoveryTest::open(Pace pace, int verifyRate)
     options.readOnly = true;
     options.watch.pace = pace;
     options.watch.verifyRate = verifyRate;
-    options.watch.commandTimeout = discoveryCommandTimeout;
+    options.timeout = discoveryCommandTimeout; // the deployment replaces WatchOptions::commandTimeout with it
     auto deployment = LiveDeployment::create(options);
     if (!deployment)
         return nullptr;
