@@ -274,6 +274,8 @@ void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
     auto* question = m_tab->findChild<ArmDialog*>();
     QVERIFY(question && !dialog());
     question->findChild<QLineEdit*>()->setText(u"INC-1"_s);
+    auto* duration = question->findChild<QComboBox*>();
+    duration->setCurrentIndex(duration->count() - 1); // the later functions can outlast the default of two minutes
     buttonIn(*question, u"Enable writes"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QTRY_VERIFY2(visibleText(*dialog()).contains(u"is alive"), qPrintable(visibleText(*dialog())));
