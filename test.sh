@@ -49,7 +49,7 @@ fi
 
 # With more jobs, tests exceed their time limits on two slow cores. An option -j given to test.sh comes later and wins.
 tests=(ctest --preset "$preset" --parallel 8)
-[[ $all == yes ]] || tests+=(--label-exclude slow)
+if [[ $all == yes ]]; then tests+=(--label-exclude sample); else tests+=(--label-exclude slow); fi
 
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.

@@ -301,6 +301,8 @@ if(LOCKSCOPE_GUI)
 endif()
 
 lockscope_add_test_parts()
+include("${PROJECT_SOURCE_DIR}/cmake/LockscopeQuickSet.cmake")
+include(quickset.cmake)
 
 # cmake --build --preset dev --target update_families, after what a lock family says of itself has changed.
 add_custom_target(update_families COMMAND "${CMAKE_CURRENT_BINARY_DIR}/tst_familytable" --update VERBATIM)

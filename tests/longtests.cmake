@@ -20,7 +20,7 @@ lockscope_long_test(tst_clideployments 2 functions 55)
 lockscope_long_test(tst_clidiagnose 2 functions 55)
 lockscope_long_test(tst_clisentinel 2 functions 50)
 if(LOCKSCOPE_GUI)
-    lockscope_long_test(tst_problempanel 1 functions 260) # its functions follow one incident
+    lockscope_long_test(tst_problempanel 1 functions 80) # its functions follow one incident
     lockscope_long_test(tst_stillwindow 1 functions 220) # initTestCase() does the work
     lockscope_long_test(tst_tracepanel 4 functions 70)
     lockscope_long_test(tst_windowcard 4 functions 55)

@@ -552,7 +552,7 @@ void ScriptsTest::onlyThePlainCommandOmitsSlowTests()
 
     for (const char* line : { "test.sh --all", "test.sh -R name", "test.sh -L seeded" }) {
         const QByteArray calls = system.run(line).calls;
-        QVERIFY2(calls.contains("ctest --preset") && !calls.contains("slow") && !calls.contains("--all"), line);
+        QVERIFY2(calls.contains("--label-exclude sample") && !calls.contains("slow") && !calls.contains("--all"), line);
     }
     QVERIFY(fileContents(sourceDir("/.ci/run")).contains("./test.sh --all"));
 }
@@ -585,6 +585,7 @@ void ScriptsTest::thePartsOfATestRunEverythingOnce()
     QCOMPARE(runPart(u"rows 1 1 only rows:e twins"_s), "rows:e,twins,3"_ba);
     QCOMPARE(runPart(u"rows 1 1 except rows:e twins"_s), "plain,rows:a b,rows:c:d,again:c:d,3"_ba);
     QCOMPARE(runPart(u"rows 1 1 only rows"_s), "rows:a b,rows:c:d,rows:e,3"_ba);
+    QCOMPARE(runPart(u"rows 1 1 except rows:... twins again"_s), "plain,rows:a b,3"_ba);
     QCOMPARE(runPart(u"rows 1 1 except renamed"_s), "1"_ba);
 }
 

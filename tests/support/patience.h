@@ -37,10 +37,15 @@ private:
 
 } // namespace lockscope
 
+// A condition that was met is not evaluated again, because a delay may have outlasted the state that it describes.
 #define LOCKSCOPE_TRY(condition, timeoutMs, assertion)                                                                 \
     do {                                                                                                               \
-        for (::lockscope::Patience lockscopePatience(timeoutMs); !(condition) && lockscopePatience.pause();) { }       \
-        assertion;                                                                                                     \
+        for (::lockscope::Patience lockscopePatience(timeoutMs); !(condition);) {                                      \
+            if (lockscopePatience.pause())                                                                             \
+                continue;                                                                                              \
+            assertion;                                                                                                 \
+            break;                                                                                                     \
+        }                                                                                                              \
     } while (false)
 
 #undef QTRY_VERIFY_WITH_TIMEOUT

@@ -2,7 +2,8 @@
 """runpart.py PROGRAM functions|rows PART PARTS [only|except CASE...]: runs a part of a Qt test program.
 
 A part is every PARTS-th function or data row, and PART counts from 1. The program itself lists what it has, so the
-parts together run everything exactly once. A CASE is `function` or `function:row`.
+parts together run everything exactly once. A CASE is `function`, `function:row`, or `function:...` for all rows but
+the first.
 """
 import os
 import signal
@@ -41,10 +42,11 @@ def named_cases(cases: list[str], names: tuple[str, ...]) -> set[str]:
     """Exits if a name matches nothing, so that a renamed case cannot silently change its set."""
     named: set[str] = set()
     for name in names:
-        matches = {case for case in cases if name in (case, case.partition(":")[0])}
+        wanted = name.removesuffix(":...")
+        matches = [case for case in cases if wanted in (case, case.partition(":")[0])]
         if not matches:
-            sys.exit(f"the test has no case {name}; correct its entry in tests/longtests.cmake")
-        named |= matches
+            sys.exit(f"the test has no case {name}; correct its entry in tests/quickset.cmake")
+        named.update(matches if wanted == name else matches[1:])
     return named
 
 

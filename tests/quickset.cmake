@@ -1,0 +1,272 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The tests of which `./test.sh` runs only a sample. Every other test is in the quick set as a whole.
+# A function belongs here if it needs a server or a program for several seconds, and a quicker one covers its command, page or write.
+
+# The stress lab: one row for each verdict.
+lockscope_quick_set(tst_clistressverdicts ONLY theExitCodeIsEarned:fallback "theExitCodeIsEarned:rejected release"
+    theExitCodeIsEarned:transaction theExitCodeIsEarned:counter "theExitCodeIsEarned:time that makes a token unique"
+    "theExitCodeIsEarned:errors are counted" "theExitCodeIsEarned:an argument disables the comparison" aRemarkIsHeadedByItsFinding)
+lockscope_quick_set(tst_lockmistakes ONLY mistakesAreNamed:no-nx)
+lockscope_quick_set(tst_fixedttl ONLY "aCorrectLockPasses:the TTL that the checks usually request")
+lockscope_quick_set(tst_strategychecks ONLY framesEndWhereTheirValuesDo strategiesAreJudged:lua strategiesAreJudged:unsafe-get-del)
+lockscope_quick_set(tst_labguide ONLY theFixesAreThoseOfTheExamples)
+lockscope_quick_set(tst_soundlocks ONLY)
+lockscope_quick_set(tst_rarelockmistakes ONLY)
+lockscope_quick_set(tst_quorumchecks ONLY)
+lockscope_quick_set(tst_stresstopologies ONLY)
+
+# The CLI.
+lockscope_quick_set(tst_boardtrace EXCEPT needsConsentAndForce diagnosesAndListsProblems)
+lockscope_quick_set(tst_cliacquire EXCEPT theLockIsRenewedWhileTheCommandRuns)
+lockscope_quick_set(tst_cliadaptererrors EXCEPT aFailureEndsTheRunWithTheAdaptersLog:... aHangIsAnErrorAlthoughOtherClientsFinish
+    aCrashDuringTheChecksLeavesNothingBehind aRuntimeMayStartMoreSlowlyThanItReplies theCheckJudgesEachStep:...
+    theCheckExplainsProtocolMistakes:...)
+lockscope_quick_set(tst_cliadapterfaults EXCEPT anExpiryTimeInTheValueIsNoHabit)
+lockscope_quick_set(tst_cliadapters EXCEPT theBrokenAdapterIsCaughtAndItsHabitNamed expectSetsTheExitCode delaysCreateNoOverlap
+    aStalledRunIsNotAPass aRunWithoutAGrantIsNotAPass:...)
+lockscope_quick_set(tst_clialertrules EXCEPT usualHoldSurvivesARestart onlyTheDeadWatchdogIsReported
+    leaseThatExpiresUnderItsHolderIsReported waitersAreCountedBeyondTheOldestLocks oneLostLockIsReported:...)
+lockscope_quick_set(tst_clialerts EXCEPT killedWorkerIsOneNoticeThatOutlivesARestart silenceHasAnEndAndAReason rulesAreReadAgain
+    aCustomAlertIsNoProblem shippedRulesFire)
+lockscope_quick_set(tst_clialerttrace EXCEPT theAlertNamesHolderAndWaiters aRefusedTraceDoesNotLoseTheAlert
+    anotherProcessFindsTheDeadlock)
+lockscope_quick_set(tst_clianswers EXCEPT noViewErasesAVerdict aBlockingKeyIsALockInEveryView aScanKeepsTheAgeOfAPossibleLock
+    noExportHasTheFingerprintOfASecret)
+lockscope_quick_set(tst_cliaudit EXCEPT filtersNarrow anExportOfAnyLengthTakesLittleMemory productionNeedsArming:...)
+lockscope_quick_set(tst_clibetween EXCEPT withoutScanADiagnosisReadsTheNamedKey:... aListNeedsNoCommandThatOnlyHelps:...
+    anActNeedsNoCommandThatOnlyHelps aCommandThatIsNeededIsNamed:... aListIsNotOfTheDataOfTwoMasters whatNeedsNoNameGoesOnWithoutIt
+    withoutMemoryAReleaseCanBeUndone)
+lockscope_quick_set(tst_clicauses EXCEPT lostLockNamesTheRefusedRenewal:...)
+lockscope_quick_set(tst_clicompletion EXCEPT keysStayText:...)
+lockscope_quick_set(tst_clicontention EXCEPT traceAndDiagnoseNameTheSlowClient:... aRecordedSlowdownLeadsTheDiagnosis)
+lockscope_quick_set(tst_clicoverage EXCEPT everyCommandFindsTheLockOrAdmitsTheBlindSpot doctorFindsALockBehindManyCacheKeys
+    aLockInASkippedGroupIsReadWithItsPeers aTruncatedRecordingStartsAgain)
+lockscope_quick_set(tst_clicredentials EXCEPT sentinelsHaveTheirOwnCredentials)
+lockscope_quick_set(tst_clidelivery EXCEPT failuresAreCountedAndKeepTheUrlSecret firingAlertIsResent failedSaveIsNoAllClear
+    startsWithoutARejectedRule startsOnAFullDisk busyMetricsPortDoesNotStopAlerting)
+lockscope_quick_set(tst_clideployments EXCEPT eachDeploymentIsRecordedSeparately)
+lockscope_quick_set(tst_clidiagnose EXCEPT findsTheSandboxDeadlock suggestedReleasesWorkAsPrinted continuesWithoutMonitor:...
+    guessesNoHolderWithoutKnowingTheOtherLocks everyCommandGivesTheSameVerdict aShortDiagnosisDoesNotClearALockWithWaiters
+    showsAFindingBeforeTheObservationEnds asksOnATerminal reportsKeepTextAsText evidenceReachesShowInAnotherDatabase admitsALostServer)
+lockscope_quick_set(tst_clidoctor EXCEPT whatIsNotPermittedIsSaid)
+lockscope_quick_set(tst_clievidence EXCEPT pollingRaisesAnAlert theAgeSurvivesARestartOfTheRecorder)
+lockscope_quick_set(tst_clifacts EXCEPT aNamedKeyHasFactsWhateverItIs showHasThePastThatARecorderSaw aLostServerIsNotDescribedAsPresent)
+lockscope_quick_set(tst_clifaults EXCEPT aReaderThatStandsStillHoldsNobody:... aLostReleaseIsSettledByLooking)
+lockscope_quick_set(tst_clifilters EXCEPT suggestedReleaseKeepsTheSafeguards:...)
+lockscope_quick_set(tst_clifirststeps EXCEPT theHelpIsEnoughForAFirstWebhook)
+lockscope_quick_set(tst_cliforeignrelease EXCEPT isAuditedAndUndone:... ownHoldsLeaveNoEntry)
+lockscope_quick_set(tst_cligroups EXCEPT showAgreesWithTheList:...)
+lockscope_quick_set(tst_clihabits EXCEPT tlsOptionsConnect removalWordsNeverAct)
+lockscope_quick_set(tst_clihelp EXCEPT everyHelpFits80Columns aCommandTellsItsOwnOptions:... examplesWorkAsTyped:...)
+lockscope_quick_set(tst_cliholders EXCEPT filterReleasesTheHolderItNames:... restoreAddsOnlyTheReleasedHolder
+    stringsAreReleasedWithoutScripts:...)
+lockscope_quick_set(tst_clihostile EXCEPT commandsShowNothingRaw:...)
+lockscope_quick_set(tst_cliillserver EXCEPT oneNodeLeadsToTheWholeCluster aSentinelLeadsToItsMaster)
+lockscope_quick_set(tst_clikube EXCEPT aClusterThatAnnouncesPodNamesIsFollowed failuresAreExplained:...
+    marksRecordingsAndUndoBelongToTheContext aSecretIsReadAndLeftNowhere aSentinelFailoverIsFollowed tlsStaysEndToEnd
+    aReplicaNamesItsMaster aTraceNamesTheRunningPod forwardedClusterMastersAreNoRedlock)
+lockscope_quick_set(tst_clilabelledkeys EXCEPT recallAndPrecisionHold:... samplingLosesNoLock:... losingItsTtlHidesNoLock:...)
+lockscope_quick_set(tst_clileads EXCEPT subscribersNameTheirFairLock ownErrorsDoNotCount aPipedDiagnosisSaysWhatItWaitsFor)
+lockscope_quick_set(tst_clileaks EXCEPT hooksGetShortKeysUnlessTheyOptOut aShortFormNamesOneKeyInEveryCommand
+    aShortNumberHasNoStoredOrSentFingerprint anAlertWithoutFingerprintOutlivesARestart aPasswordCommandIsOnlyOnStandardOutput)
+lockscope_quick_set(tst_clileftout EXCEPT otherDatabasesAreNamedOnce otherDatabasesChangeNoAnswer matchingKeysThatAreNoLocksAreCounted)
+lockscope_quick_set(tst_clilibraries EXCEPT numbersThatCountStay:...)
+lockscope_quick_set(tst_clilist EXCEPT watchingFirstSeesMissedRenewals)
+lockscope_quick_set(tst_cliliveview EXCEPT showsWhatItKnows:... leavesNothingBehind:... enterStopsATrace:...)
+lockscope_quick_set(tst_clilockedchild EXCEPT theLockOutlastsTheWorkers:... aCommandThatIgnoresSigtermIsKilledWhenTheLockIsLost
+    whatStartsLateIsKilledToo aStoppedServerEndsTheCommandBeforeTheLeaseIsOver)
+lockscope_quick_set(tst_climanual EXCEPT proposes:... aShellCompletesAKey:...)
+lockscope_quick_set(tst_climemory EXCEPT noLaterCommandGivesAYoungerAge everyDiagnosisKnowsAnOldLockWithoutATtl
+    aProvenWarningKeepsTheEarlierAge eachSheetOfAProblemHasTheEarlierAge aRecoveredServerHasOneState aSharedRecorderGivesAgesAndActions
+    aDiagnosisMentionsACustomAlert aVacantLeaderIsRemembered aDamagedSourceIsABlindSpot aLaterDiagnosisKnowsAnEarlierLead)
+lockscope_quick_set(tst_clinames EXCEPT diagnoseReportsTheMatchesAndTheRest aMatchOnALostServerShowsWhenItWasHeld
+    aLockInAnotherDatabaseIsNoAllClear aLargeDatabaseDoesNotDelayASmallOne aProvenOverlapIsRemembered)
+lockscope_quick_set(tst_clioutputguard EXCEPT filesInUseAreRefused:...)
+lockscope_quick_set(tst_cliownformats EXCEPT theFamilyDecides:... releaseWakesWaiters:... aDeniedWakeUpStillReleases:...
+    theLastReleaseIsEvidence:... aLockedAuditLogDelaysNoAcquisition aMarkIsEvidence aRefusalAdvisesOnlyWhatWorks)
+lockscope_quick_set(tst_clipasteback EXCEPT locksOfEveryFamily:... historyAndAuditTakeTheirOwnOutput)
+lockscope_quick_set(tst_cliperiod EXCEPT evidenceDoesNotSurviveARestart aPatternKeepsItsAbandonedLocks reportsAFlushErrorsAndGroups
+    aKeyListsItsHolds)
+lockscope_quick_set(tst_cliproducts EXCEPT declaredFieldsKeepTheOtherFields:...)
+lockscope_quick_set(tst_cliprogresslog EXCEPT aRecordingSurvivesAKill savedAgesSurviveAKill:...)
+lockscope_quick_set(tst_clirandomtokens EXCEPT aLoneSecretIsNeitherPrintedNorReleased aPossibleLockIsOnlyALead aTraceProvesTheLock
+    aKnownLockIsNoPermanentClaim)
+lockscope_quick_set(tst_clirecordings EXCEPT aKillCostsAMomentAtMost recordingAsksTheServerNothingMore aSignalEndsTheReading
+    anOperatorIsNotTheHolder anUnreadableLockIsNotStillHeld:... aStoppedProcessReportsAGap)
+lockscope_quick_set(tst_cliroom EXCEPT pollingIsReportedOnceWithItsRemedy)
+lockscope_quick_set(tst_clisafewrites EXCEPT productionStaysProductionByItsAddress aBareTokenCanBeSelected:...)
+lockscope_quick_set(tst_cliscanning EXCEPT samplingIsReportedAndDeepReadsEverything bulkReleaseNeverSamples)
+lockscope_quick_set(tst_cliscansplit EXCEPT noLockIsMissedWhateverTheCursors someScansStaySequential:...
+    phpSessionsAreSampledButMagentoLocksAreFound:...)
+lockscope_quick_set(tst_clisentinel EXCEPT everyOperationGoesToTheMaster aReleaseDuringAFailoverIsReported aFailoverIsFollowed
+    aFailoverDuringABatchLosesNoRelease)
+lockscope_quick_set(tst_cliservercopies EXCEPT undoRefusesAnEarlierCopy:... undoRefusesALaterCopy:... aCopyHasItsOwnProblems:...
+    aHoldInABackupProvesNoRestart aCopyPages:... aProvenFailoverKeepsHistoryAndUndo aSentinelFailoverKeepsHistoryAndUndo
+    aClusterFailoverKeepsHistoryAndUndo)
+lockscope_quick_set(tst_cliservermemory EXCEPT twoNamesShareMemory anotherServerInheritsNothing aRestartWithDataKeepsMemory
+    alertsFollowTheServerToItsOtherAddress twoRecordersOfOneServerPageOnce historyListsDiagnosedIncidentsWithoutARecording
+    anEmptyRestartLeavesOnlyHistory aFailoverKeepsMemory aServerWithoutIdentityIsKnownByItsAddress olderFilesApplyOnlyToTheIdenticalHold
+    noCommandErasesAnAge:... aRunningOrKilledCommandErasesNoAge:... reportsWhatItCannotSaveOrRead aRecordedShortenedTtlIsNoLead)
+lockscope_quick_set(tst_clisidekeys EXCEPT aLockInAMigratingSlotIsReleased:... aLockThatAMigrationHasSplitNamesItsSlot
+    strictKeyChecksChangeNoResult aDeniedKeyIsNotDeclared:... stringsAreReleasedWhereLuaIsDisabled aReleaseThroughTwemproxyCanBeUndone)
+lockscope_quick_set(tst_clissh EXCEPT aClusterIsReachedNodeByNode)
+lockscope_quick_set(tst_clistress EXCEPT aCleanupWithoutReplyIsInTheHistory injectedFaultsPassTheExpectation
+    onlyARunWithoutALimitIsExtended)
+lockscope_quick_set(tst_clistresschecks EXCEPT aDefaultRunFailsABrokenLock anExperimentKeepsItsAnswer:...)
+lockscope_quick_set(tst_clistresslike EXCEPT expiringHoldsGetALongerTtlWithoutAWrite longHoldsAreScaledDown oneHoldProposesNothing)
+lockscope_quick_set(tst_clistressprogram EXCEPT onlyMistakesFail:... aDaemonIsEnded)
+lockscope_quick_set(tst_clistressservice EXCEPT thePrintedWorkDecides:... aWorkerPassesOnAFixedPort)
+lockscope_quick_set(tst_clistucklocks EXCEPT aTraceRemovesTheDoubtOfARelease)
+lockscope_quick_set(tst_clitrace EXCEPT countsFailingScriptsAsAProblem advisesNoMarkForARememberedKey fallsBackWithoutPermission)
+lockscope_quick_set(tst_clitracebudget EXCEPT theServerEndsTheTraceOfAFrozenProcess theServerEndsTheTraceAfterALinkFailure
+    warnsOfEviction:... refusesWithoutABound:...)
+lockscope_quick_set(tst_clitraceguards EXCEPT stopsWhenTheServerBuffers stopsWhenTheServerStalls aBrokenTraceIsNoPass:...
+    onlyAnUnreadLockIsNoPass:... aWatchSaysWhyItPolls aDiagnosisReportsEvictions)
+lockscope_quick_set(tst_clityped EXCEPT aBareNumberNamesItsUnit:... theTextOfASerializedTokenWorks:...)
+lockscope_quick_set(tst_clitypedlocks EXCEPT tokensInEveryForm tokensOfFiles:...)
+lockscope_quick_set(tst_cliusertext EXCEPT reports writesAndTheirHistory)
+lockscope_quick_set(tst_cliwatch EXCEPT withoutNotificationsItTracksAndSaysSo)
+lockscope_quick_set(tst_cliwholehold EXCEPT aValueIsComparedIfItNamesTheOwner:... markedMembersAreRestoredWithTheirScores
+    aMarkedMemberMustBeNamed)
+lockscope_quick_set(tst_holdbinding EXCEPT filterIsCheckedBeforeEachRelease:... printedKeysParseBack printedReleaseSparesTheNextHold:...
+    printedReleaseKeepsTheConnection:...)
+lockscope_quick_set(tst_plantedsecrets ONLY)
+lockscope_quick_set(tst_releaseevidence EXCEPT briefHolderIsNoticed:... batchTellsItsLocksApart:...)
+lockscope_quick_set(tst_releaseinvariants EXCEPT bulkSelectionSamplesLikeList ttlChangeIsUndoneForTheSameHoldOnly:...)
+lockscope_quick_set(tst_releasescope EXCEPT renewedValueIsTheSameHold:... allCopiesOfALockAreReleased:...)
+lockscope_quick_set(tst_repeatedtokens EXCEPT laterHoldSurvivesAtEveryPosition)
+lockscope_quick_set(tst_watchboard EXCEPT coloursAreLeftOut:... onlyWhatChangedIsSent)
+
+# The core.
+lockscope_quick_set(tst_advicepaths EXCEPT suggestedCommandsHaveNoCycle:...)
+lockscope_quick_set(tst_busycache EXCEPT aFloodPostponesScansButNotTheirChecks heldLocksAmongCacheKeysAreFound
+    catchingUpTouchesNoUnchangedKey)
+lockscope_quick_set(tst_capabilities EXCEPT whatCannotBeReadIsNeverGood)
+lockscope_quick_set(tst_changefeed EXCEPT everyTransition:... trackingResumesAfterProvedNotifications pollsWhileNoSubscriptionComesUp
+    movedChannelsAreFollowed)
+lockscope_quick_set(tst_clusterwatch EXCEPT aFailoverIsFollowed whatNobodyServesIsNotKnown)
+lockscope_quick_set(tst_comparison EXCEPT soundAndBrokenAreToldApart)
+lockscope_quick_set(tst_connectionprobe EXCEPT certificates:... noTlsThere)
+lockscope_quick_set(tst_databases EXCEPT aListingReadsThemAll)
+lockscope_quick_set(tst_discovery EXCEPT itFollowsTheServer)
+lockscope_quick_set(tst_doctor EXCEPT replicas)
+lockscope_quick_set(tst_doctortopologies EXCEPT theSentinelsQuorumIsExamined)
+lockscope_quick_set(tst_holdendings EXCEPT aFailoverLosesOnlyWhatWasNotReplicated briefHashLocksWithOrdinaryNamesAreCounted)
+lockscope_quick_set(tst_hookrunner EXCEPT whoHangsIsKilledWithItsChildren failureNeverShowsTheUrl:...)
+lockscope_quick_set(tst_keptmemory EXCEPT aTraceRecallsTheAgeOfAnUnlistedKey)
+lockscope_quick_set(tst_labfaults EXCEPT clientsFollowOneFailoverAfterTheOther)
+lockscope_quick_set(tst_lockverifier EXCEPT aDelayedDeadlineIsMeasuredAgain:... aReviewLeavesTimeForOtherWork:...)
+lockscope_quick_set(tst_missedschedules ONLY)
+lockscope_quick_set(tst_outages EXCEPT stoppedForTenSeconds noTimeoutHidesASilentServer)
+lockscope_quick_set(tst_overload EXCEPT backlogIsBounded hugeNamesBlindNobody:...)
+lockscope_quick_set(tst_passwordrotation EXCEPT subscriberLosesNoMessage:...)
+lockscope_quick_set(tst_pollwatch EXCEPT pollingIsFoundAndEnds otherAccessesAreNoPolling pollingIsFoundBetweenOtherAccesses
+    manyLocksAreNotProbedOneByOne)
+lockscope_quick_set(tst_quickreads EXCEPT answersAreThoseOfAWholeRead:... digestsChangeNoAnswer:... aFullFileWrapsWithoutAGap
+    smallQuestionsSkipSegments)
+lockscope_quick_set(tst_redlockexclusion EXCEPT neverTwoAtOnce:...)
+lockscope_quick_set(tst_releaseproperties EXCEPT onlySelectedHoldersAreRemoved forecastEqualsOutcome)
+lockscope_quick_set(tst_releaserace EXCEPT tenThousandHandOversLoseNothing)
+lockscope_quick_set(tst_restorebatch EXCEPT onlyDeletedKeysReturnWithoutAWarning)
+lockscope_quick_set(tst_sampledwatch EXCEPT groupWithALockInItsSampleIsReadInFull)
+lockscope_quick_set(tst_scanreplica EXCEPT aReplicaThatLags aReplicaThatHangs)
+lockscope_quick_set(tst_scansplit EXCEPT noKeyIsMissedWhileTheTableIsResized:... anySlotsAreDivided:... otherSlotCursorsAreRejected:...)
+lockscope_quick_set(tst_scenarios EXCEPT theTracedHoldsBalance:... moreObservationLosesNoFinding:... aSecondDiagnosisAgrees:...
+    aNameLosesNoFinding:... aRecorderLosesNoFinding:... everyViewHasTheSameProblems:... onlyEvidenceEndsAProblem:...)
+lockscope_quick_set(tst_slotmoves EXCEPT locksThatMoveToAScannedMasterAreListed:...)
+lockscope_quick_set(tst_stressrun EXCEPT aRunWaitsForItsFaults:... faultsOfTheNetworkAreUndone aStallShowsInTheTail
+    renewalKeepsALongSection)
+lockscope_quick_set(tst_structurelocks EXCEPT unnamedStructuresAreReadOnceTheyExpire)
+lockscope_quick_set(tst_subscriberroom EXCEPT staysSubscribedToAFullCache pollsWhereOnlyLocksAreEvictable:... followsTheRateOfChanges)
+lockscope_quick_set(tst_topologymap EXCEPT aDistantClusterIsReached)
+lockscope_quick_set(tst_tracecoverage EXCEPT decoratedCapturesEqualCleanOnes followsAClusterNodeAndAdmitsASlotMove
+    followsASentinelAndAdmitsReplicaAndFailover)
+lockscope_quick_set(tst_tracemodel EXCEPT liveFieldLockAndFreeSession)
+lockscope_quick_set(tst_tracetopologies EXCEPT clusterOverTls)
+lockscope_quick_set(tst_watchload EXCEPT atRestItIsLeftInPeace:... whatMayBeALockStaysCounted)
+lockscope_quick_set(tst_watchsync EXCEPT everyChangeHasArrived:...)
+lockscope_quick_set(tst_writefaults EXCEPT replacedMaster:... aLostAcquisitionAndAFailover:... anEndlessFailoverLeavesNoLock lostReply
+    aFailoverAndALostSentinel twoClosedConnections anErrorOfTheSavingRead:... aLateForeignHoldNeverEndsUnaudited:...
+    onlyARejectedScriptIsReplaced:... aSharedTokenInDoubtIsNotReleased)
+
+# Several programs together.
+lockscope_quick_set(tst_acl EXCEPT everyGrantIsNeeded)
+lockscope_quick_set(tst_aclactions EXCEPT readsAndDiagnoses usesOwnLocks actsOnOtherLocks)
+lockscope_quick_set(tst_adviceproperty ONLY)
+lockscope_quick_set(tst_announcements EXCEPT nobodyIsAdvisedToUndoATakeOver:... everyTopologyDeliversOnce:...)
+lockscope_quick_set(tst_historytruth EXCEPT onLoopbackNothingIsMisreported throughFaultsNothingIsMisreported)
+lockscope_quick_set(tst_incidenthistory EXCEPT incidentOutlivesTheProblem)
+lockscope_quick_set(tst_jobrecords EXCEPT anArqJobIsComparedOnlyWithItsKind)
+lockscope_quick_set(tst_libraryclients EXCEPT aTraceFindsShardedWaiters)
+lockscope_quick_set(tst_metrics EXCEPT figuresFollowTheLocks)
+lockscope_quick_set(tst_reallocks EXCEPT releaseLetsTheWaiterIn:... anOwnLockKeepsTheLibraryOut:...)
+lockscope_quick_set(tst_redispy EXCEPT aWaiterOfTheRealLibraryGetsInWithin100Ms)
+lockscope_quick_set(tst_serverprofiles EXCEPT acquiresListsReleasesAndRestores:... doctorSuggestsOnlyAllowedCommands:...
+    diagnosisTracesOrSaysWhyNot:...)
+lockscope_quick_set(tst_sharedserver EXCEPT threadsOnAPoolAreCountedExactly:... onlyTheLockOfALostJobIsAbandoned
+    exhaustedSemaphoresAreReportedAndClaimsAreKept)
+lockscope_quick_set(tst_sharing EXCEPT aLaptopReadsHistoryAndAlertsAndSilences aLaptopFindsANameInTheRecordersPast
+    aFaultyRecorderIsNamed:... theDiagnosisSaysWhoTookOver:... anAlertLeadsToItsRecorder:... badClientsDelayNothing
+    theReportNamesAColleaguesRelease hooksAndPrometheusRulesSuggestDiagnose twoOperatorsRespondOverSsh)
+lockscope_quick_set(tst_tracelibraries EXCEPT findsDeadlockAndOverlap:...)
+lockscope_quick_set(tst_truth EXCEPT pictureEqualsServer:...)
+
+# The manual.
+lockscope_quick_set(tst_generatedpages EXCEPT examples:...)
+lockscope_quick_set(tst_recipes EXCEPT workAsTheyStand:...)
+
+# The scripts and the installation.
+lockscope_quick_set(tst_checkcaches EXCEPT aWarmLintCacheHidesNoFinding aFileIsLintedAgainIfAnInputChanges aMissingIncludeIsFound
+    aDamagedCacheOnlyCostsTime:...)
+lockscope_quick_set(tst_install EXCEPT theManualsOptionsOmitDependencies theProgramHasAllItNeeds)
+lockscope_quick_set(tst_scripts EXCEPT choosesTheDependencies:... saysWhatIsMissing:... namedTestsBuildOnlyThemselves
+    onlyThePlainCommandOmitsSlowTests)
+
+if(NOT LOCKSCOPE_GUI)
+    return()
+endif()
+
+# The window.
+lockscope_quick_set(tst_accessibility EXCEPT mnemonicsAreUnique:... noLabelIsClipped:...)
+lockscope_quick_set(tst_answerline EXCEPT theListStaysWithinTheTopQuarter aSlowWorkerIsNotedAndNamedWhileTheButtonsStay
+    theMessageFollowsTheLock:...)
+lockscope_quick_set(tst_auditwindow EXCEPT aHundredThousandEntriesDoNotStutter)
+lockscope_quick_set(tst_batchrelease EXCEPT theDialogFollowsAHandoverInTheList aClusterLosesAMasterHalfway)
+lockscope_quick_set(tst_briefrows EXCEPT noActionTakesTheNextHolder:...)
+lockscope_quick_set(tst_clientspage EXCEPT tableLanesAndSentenceNameTheSameClients aGroupShowsItsWaitChains
+    withoutMonitorTheTokensNameTheHolders thePageNamesWhoShortenedATtl:... theTabsStayAndAFixedCauseIsPast
+    aKeyShowsItsPeriodAndNoOtherProblem aTraceWithoutHoldsKeepsTheRecordedTable anExportSaysWhatThePageSays)
+lockscope_quick_set(tst_connectionscreens EXCEPT everyDialog theEditorKeepsItsButtonsOnScreen)
+lockscope_quick_set(tst_connectionsdialog EXCEPT testSaysWhatIsWrong)
+lockscope_quick_set(tst_doctorpage EXCEPT whatIsLostIsLookedAtAgain)
+lockscope_quick_set(tst_frame EXCEPT theStatusItemNamesEachGap:...)
+lockscope_quick_set(tst_frontends EXCEPT allReleaseTheSameHolds:...)
+lockscope_quick_set(tst_holdchart EXCEPT aSingleUnusualHoldIsVisibleAtEveryZoom aBusyLockHasASteadyCard)
+lockscope_quick_set(tst_holdingstates EXCEPT windows:...)
+lockscope_quick_set(tst_kubewindow EXCEPT theProgramOpensATarget)
+lockscope_quick_set(tst_labadapter EXCEPT aBrokenAdapterIsCaught)
+lockscope_quick_set(tst_labchecks EXCEPT aLiveLockIsTested aServiceIsTestedWithAPickedLine)
+lockscope_quick_set(tst_listselection EXCEPT anActionTakesExactlyTheSelectedHolds)
+lockscope_quick_set(tst_livepages EXCEPT pagesFitASmallWindow:...)
+lockscope_quick_set(tst_locklist EXCEPT rowsStayUnderARestingPointer bannersHideNothing:... tooManyLocksAreRefusedWithAReason)
+lockscope_quick_set(tst_monitor EXCEPT aProblemIsNamedWhileTheRowsHoldStill stoppedWorkersAreObvious anIncidentTellsWhoReleasedItAndWhy)
+lockscope_quick_set(tst_pagesubjects EXCEPT everyActionTakesTheSubjectOfItsPage:...)
+lockscope_quick_set(tst_panelverdicts EXCEPT theDemoDiagnosesItself)
+lockscope_quick_set(tst_program EXCEPT opensTheServerThatIsNamed failsWhereNobodyListens failsWhereNothingCanBeTried)
+lockscope_quick_set(tst_programend EXCEPT givesBackWhatIsHeld:...)
+lockscope_quick_set(tst_releasejourney EXCEPT theMessageNamesALateHolder:... nothingIsConfirmedWithoutTheServer)
+lockscope_quick_set(tst_ruleform EXCEPT aFilterBecomesAnAlertThatTheCliShows criticalProblemsAlertInTheWindow
+    presentationModeHidesHoldersAndServers)
+lockscope_quick_set(tst_secretservice EXCEPT theNextStartReadsIt)
+lockscope_quick_set(tst_sharedhistory EXCEPT theWindowShowsWhatColleaguesDo)
+lockscope_quick_set(tst_states EXCEPT windows:... dialogs:...)
+lockscope_quick_set(tst_stresslab EXCEPT screens)
+lockscope_quick_set(tst_timelinepage EXCEPT whatHappenedSinceTheLastVisitIsMarked aDiagnosisEndsWithItsResult
+    aLaterProblemEndsTheMessageButNotTheResult)
+lockscope_quick_set(tst_tracedproblems ONLY)
+lockscope_quick_set(tst_tracepanel EXCEPT showsResultsWhileTheTokenHolds aDiagnosisMovesNoButtonOfThePage
+    hidesResultsInPresentationModeAndHistory drawsTheSandboxDeadlock)
+lockscope_quick_set(tst_windowcard EXCEPT aTracedProblemShowsItsSteps noLabelIsCut:...)
+lockscope_quick_set(tst_windowfacts EXCEPT everyScreenHasTheLineThatTheCliPrints aRefusedTraceIsNotAdvisedAgain)
+lockscope_quick_set(tst_windowwording EXCEPT noTextAdvisesAnOption)
+lockscope_quick_set(tst_writtenholds EXCEPT laterHoldSurvivesAtEveryPosition)
