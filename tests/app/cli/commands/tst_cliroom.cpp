@@ -186,7 +186,8 @@ void CliRoomTest::listAdmitsEvictions()
     QCOMPARE(json.json().value(u"server").toObject().value(u"complete"), QJsonValue(true));
 
     cli.ask({ "SET", "lock:stuck", roomToken });
-    const CliResult release = runWhileEvicting(cli, words("force-release --filter key==lock:stuck --yes"));
+    const CliResult release
+        = runWhileEvicting(cli, words("force-release --filter key==lock:stuck --reason test --yes"));
     QVERIFY2(release.status == 0, release.err.constData());
     QCOMPARE(cli.ask({ "EXISTS", "lock:stuck" }), "0");
 }

@@ -311,7 +311,8 @@ void SubscriberRoomTest::staysSubscribedToAFullCache()
         QVERIFY(!fixture.engine().status().memoryShortage);
     }
     QTRY_COMPARE_WITH_TIMEOUT(listening(fixture), ListenMode::Notifications, roomPatienceMs);
-    QVERIFY(commandCount(fixture, "memory|usage") < 500);
+    // Each sample takes a connection, and the watch decides every second.
+    QVERIFY(infoNumber(fixture.run({ "INFO", "stats" }).text, "total_connections_received") < 10);
 }
 
 void SubscriberRoomTest::pollsWhereOnlyLocksAreEvictable_data()
