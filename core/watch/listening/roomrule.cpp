@@ -75,7 +75,10 @@ qint64 subscriberNeedBytes(const SubscriberLimits& limits, double bytesPerSecond
 qint64 subscriberRoomBytes(const ServerFacts& facts, qint64 evictableBytes)
 {
     const qint64 freeBytes = facts.memoryLimitBytes - (facts.memoryUsedBytes - facts.memoryUncountedBytes);
-    return std::max<qint64>(freeBytes + std::min(evictableBytes, facts.memoryDataBytes / evictableShareDivisor), 0);
+    // After a burst of writes, a server is over its limit until it has evicted enough, with or without a subscriber.
+    const qint64 excessBytes = std::max<qint64>(-freeBytes, 0);
+    const qint64 spareBytes = std::min(evictableBytes - excessBytes, facts.memoryDataBytes / evictableShareDivisor);
+    return std::max<qint64>(freeBytes, 0) + std::max<qint64>(spareBytes, 0);
 }
 
 qint64 RoomVerdict::sufficientRoomBytes(qint64 needBytes) const

@@ -127,7 +127,8 @@ void SubscriberRoomTest::roomIsFreeMemoryAndAFifthOfTheData()
 
     facts.memoryLimitBytes = 90;
     QCOMPARE(subscriberRoomBytes(facts, 0), 0);
-    QCOMPARE(subscriberRoomBytes(facts, 90), 7);
+    QCOMPARE(subscriberRoomBytes(facts, 20), 7);
+    QCOMPARE(subscriberRoomBytes(facts, 90), 20);
 }
 
 void SubscriberRoomTest::shortageEndsWithAMarginAndAfterAWait()
@@ -299,8 +300,7 @@ void SubscriberRoomTest::staysSubscribedToAFullCache()
     WatchFixture fixture;
     fill(fixture, "page:", keys, 2000, persistentEvery);
     limitMemory(fixture, policy, limitMebibytes * oneMiB);
-    QTRY_VERIFY_WITH_TIMEOUT(factsOf(fixture).memoryUsedBytes < (limitMebibytes + 1) * oneMiB, roomPatienceMs);
-    QCOMPARE(factsOf(fixture).evictedKeys > 0, keys > 0);
+    QTRY_COMPARE_WITH_TIMEOUT(factsOf(fixture).evictedKeys > 0, keys > 0, roomPatienceMs);
 
     fixture.watch({});
     QTRY_COMPARE_WITH_TIMEOUT(listening(fixture), ListenMode::Notifications, roomPatienceMs);
