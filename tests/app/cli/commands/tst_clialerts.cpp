@@ -219,7 +219,8 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     file.close();
     QCOMPARE(run("alerts").status, 3);
     recorder = record();
-    QTRY_VERIFY_WITH_TIMEOUT(alerts().isEmpty() && run("alerts").status == 0, 20000);
+    // A damaged state prints no alerts either, so the status comes first.
+    QTRY_VERIFY_WITH_TIMEOUT(run("alerts").status == 0 && alerts().isEmpty(), 20000);
     recorder->terminate();
     const CliResult result = CliFixture::finish(*recorder);
     QVERIFY2(result.err.contains(QByteArray(state.toUtf8() + ".damaged")), result.err.constData());
