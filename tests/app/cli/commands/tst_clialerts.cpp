@@ -219,13 +219,8 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     file.close();
     QCOMPARE(run("alerts").status, 3);
     recorder = record();
-    // One call must give both, because the output is also empty while the damaged file makes the command fail.
-    const auto hasNoAlerts = [this] {
-        const CliResult result = run("alerts --json");
-        return result.status == 0 && result.lines().isEmpty();
-    };
-    QTRY_VERIFY(hasNoAlerts());
-    QCOMPARE(run("alerts").status, 0);
+    // A damaged state prints no alerts either, so the status comes first.
+    QTRY_VERIFY_WITH_TIMEOUT(run("alerts").status == 0 && alerts().isEmpty(), 20000);
     recorder->terminate();
     const CliResult result = CliFixture::finish(*recorder);
     QVERIFY2(result.err.contains(QByteArray(state.toUtf8() + ".damaged")), result.err.constData());

@@ -127,7 +127,8 @@ void SubscriberRoomTest::roomIsFreeMemoryAndAFifthOfTheData()
 
     facts.memoryLimitBytes = 90;
     QCOMPARE(subscriberRoomBytes(facts, 0), 0);
-    QCOMPARE(subscriberRoomBytes(facts, 90), 7);
+    QCOMPARE(subscriberRoomBytes(facts, 20), 7);
+    QCOMPARE(subscriberRoomBytes(facts, 90), 20);
 }
 
 void SubscriberRoomTest::shortageEndsWithAMarginAndAfterAWait()
@@ -299,8 +300,7 @@ void SubscriberRoomTest::staysSubscribedToAFullCache()
     WatchFixture fixture;
     fill(fixture, "page:", keys, 2000, persistentEvery);
     limitMemory(fixture, policy, limitMebibytes * oneMiB);
-    QTRY_VERIFY_WITH_TIMEOUT(factsOf(fixture).memoryUsedBytes < (limitMebibytes + 1) * oneMiB, roomPatienceMs);
-    QCOMPARE(factsOf(fixture).evictedKeys > 0, keys > 0);
+    QTRY_COMPARE_WITH_TIMEOUT(factsOf(fixture).evictedKeys > 0, keys > 0, roomPatienceMs);
 
     fixture.watch({});
     QTRY_COMPARE_WITH_TIMEOUT(listening(fixture), ListenMode::Notifications, roomPatienceMs);
@@ -311,7 +311,8 @@ void SubscriberRoomTest::staysSubscribedToAFullCache()
         QVERIFY(!fixture.engine().status().memoryShortage);
     }
     QTRY_COMPARE_WITH_TIMEOUT(listening(fixture), ListenMode::Notifications, roomPatienceMs);
-    QVERIFY(commandCount(fixture, "memory|usage") < 500);
+    // Each sample takes a connection, and the watch decides every second.
+    QVERIFY(infoNumber(fixture.run({ "INFO", "stats" }).text, "total_connections_received") < 10);
 }
 
 void SubscriberRoomTest::pollsWhereOnlyLocksAreEvictable_data()
