@@ -26,7 +26,7 @@ def libraries(build: Path) -> list[list[str]]:
             included = re.findall(r'^#include "(.+)"$', Path(entry["file"]).read_text(), re.MULTILINE)
             written = [os.path.relpath(file) for file in included if not Path(file).is_relative_to(build)]
             sources.setdefault(LIBRARY_OF_TARGET.get(batch[1], batch[1]), []).extend(written)
-    return sorted(map(sorted, sources.values()), key=len, reverse=True)
+    return sorted((sorted(files) for files in sources.values()), key=len, reverse=True)
 
 
 def collisions(build: Path, flags: list[str], files: list[str]) -> list[str]:
