@@ -9,7 +9,6 @@
 
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <utility>
 
 #include <fcntl.h>
@@ -71,11 +70,16 @@ void ChildSetup::startGuard()
 /// The child sends its own ID, so that there is no moment at which it runs and the guard does not know it.
 void ChildSetup::registerWithGuard() const
 {
-    const pid_t target = m_options.guardsGroup && !m_sharesGroup ? -::getpid() : ::getpid();
-    std::array<char, 24> line {};
-    char* const end = std::to_chars(line.data(), line.data() + line.size() - 1, target).ptr;
-    *end = '\n';
-    ::send(m_guardSocket, line.data(), size_t(end + 1 - line.data()), MSG_NOSIGNAL);
+    // Under the sanitizers, std::to_chars overflows the small stack on which Qt 6.4 runs the child.
+    char line[24];
+    char* const end = line + sizeof line;
+    char* begin = end;
+    *--begin = '\n';
+    for (pid_t rest = ::getpid(); rest > 0; rest /= 10)
+        *--begin = char('0' + rest % 10);
+    if (m_options.guardsGroup && !m_sharesGroup)
+        *--begin = '-';
+    ::send(m_guardSocket, begin, size_t(end - begin), MSG_NOSIGNAL);
 }
 
 void ChildSetup::applyInChild() const

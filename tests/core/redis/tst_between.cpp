@@ -150,10 +150,10 @@ void BetweenTest::aClosedCommandIsTriedAgainAside()
     proxy.closeAt("TIME");
     ConnectionOptions options = learning();
     options.closedFor = Milliseconds(1);
+    int answered = 0;
+    int refused = 0; // outlives the connection, whose end refuses what is pending
     Connection connection(proxy.spec(), openGate(), options);
     connection.open();
-    int answered = 0;
-    int refused = 0;
     const auto ask = [&] {
         connection.send({ "TIME" }, [&](const Result<ReplyView>& reply) { ++(reply ? answered : refused); });
         return answered > 0;

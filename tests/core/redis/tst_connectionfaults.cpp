@@ -140,11 +140,11 @@ void ConnectionFaultsTest::aShortDeadlineBehindALongOne()
 {
     ScriptedServer server;
     server.addConnection(ScriptedServer::handshake());
+    Outcome patient; // outlives the connection, whose end answers it
+    Outcome hasty;
     Connection connection(server.spec(), openGate(), ConnectionOptions());
     connection.open();
     QTRY_VERIFY(connection.isReady());
-    Outcome patient;
-    Outcome hasty;
     connection.send({ "GET", "k" }, patient.handler(), Milliseconds(60'000));
     connection.send({ "GET", "k" }, hasty.handler(), Milliseconds(30));
     QTRY_COMPARE(hasty.error, ErrorKind::Timeout);
