@@ -7,6 +7,7 @@
 #include "base/text/shellword.h"
 #include "connections/suggestedcommand.h"
 #include "families/familyregistry.h"
+#include "locks/names/secretname.h"
 #include "support/awkwardbytes.h"
 #include "support/buildpaths.h"
 #include "support/familyfixture.h"
@@ -153,8 +154,10 @@ void CliPasteBackTest::locksOfEveryFamily()
     const QByteArray token = bytesOf(shown.lines().constFirst(), QStringLiteral("token"));
     if (token.isEmpty())
         return; // the family keeps no holder
-    const QByteArrayList forms { printed[1], displayText(token, 24).toUtf8(),
-        '#' + tokenFingerprint(token).toLatin1() };
+    QByteArrayList forms { printed[1], displayText(token, 24).toUtf8(), '#' + tokenFingerprint(token).toLatin1() };
+    // An awkward name can turn the lock into a possible one, whose value the list withholds if it may be a secret.
+    if (printed[1].isEmpty() && mayNameSecret(key))
+        forms.first() = forms.last();
     const QString release
         = SuggestedCommand("force-release").key(key).option("expect-token", forms[m_random.bounded(3)]).text({});
     const CliResult planned = shell(release + QStringLiteral(" --dry-run --json"));
