@@ -20,6 +20,8 @@ if [[ ${1:-} == --compile ]]; then
         shift
     done
     export ZIG_GLOBAL_CACHE_DIR=$output/cache ZIG_LOCAL_CACHE_DIR=$output/cache
+    # Unlike Apple's compiler, zig revives the function std::unexpected(), which hides the class.
+    options+=(-U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS)
     exec "$root/build/zig-env/bin/zig" c++ -target aarch64-macos -O0 -g0 -fno-sanitize=all -Wall -Wextra -Werror "${options[@]}" \
         -idirafter "$root/build/conda-env/include" # conda's own compiler searches this folder without being told
 fi
