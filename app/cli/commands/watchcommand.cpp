@@ -290,8 +290,10 @@ void Watch::look(const WatchStatus& status)
     const bool isSettled = status.completeness.pass > 0 && status.link == LinkState::Ready && !status.gapOpen
         && (status.listening == ListenMode::Tracking || status.listening == ListenMode::Polling);
     const bool wantsEvents = status.listenChoice != ListenChoice::Tracking && status.listenChoice != ListenChoice::Poll;
-    const bool isSubscribing
-        = wantsEvents && status.notifications == NotificationSetting::Sufficient && !status.notificationsRefusal;
+    const bool isEnabling = m_session.invocation().deployment.watch.enableNotifications
+        && status.notifications == NotificationSetting::CanBeEnabled;
+    const bool willBePublished = isEnabling || status.notifications == NotificationSetting::Sufficient;
+    const bool isSubscribing = wantsEvents && willBePublished && !status.notificationsRefusal;
     if (!isSettled || isSubscribing || status.memoryShortage || m_saidListening == status.listening)
         return;
     m_saidListening = status.listening;

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void suspensionClosesTheSubscriptions_data();
     void suspensionClosesTheSubscriptions();
     void pollingIsReportedOnceWithItsRemedy();
+    void recoveryAdvisesNothingThatWasGiven();
     void doctorNamesTheRemedy();
     void listIsCompleteWithoutEvictions();
     void listAdmitsEvictions();
@@ -134,6 +135,21 @@ void CliRoomTest::pollingIsReportedOnceWithItsRemedy()
     QTRY_VERIFY_WITH_TIMEOUT(cli.ask({ "CONFIG", "GET", "notify-keyspace-events" }).contains('$'), roomPatienceMs);
     process->terminate();
     std::ignore = CliFixture::finish(*process);
+}
+
+void CliRoomTest::recoveryAdvisesNothingThatWasGiven()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "CONFIG", "SET", "notify-keyspace-events", "" });
+    cli.ask({ "CONFIG", "SET", "maxmemory", "12mb" });
+    const auto process = cli.startWithProgress(words("watch --json --enable-notifications"));
+    QVERIFY(CliFixture::waitUntilWatching(*process));
+
+    cli.ask({ "CONFIG", "SET", "maxmemory", "100mb" });
+    QTRY_VERIFY(subscribers(cli).contains("lockscope-events"));
+    process->terminate();
+    const QByteArray messages = CliFixture::finish(*process).err;
+    QVERIFY2(!messages.contains("use --enable-notifications"), messages.constData());
 }
 
 void CliRoomTest::doctorNamesTheRemedy()
