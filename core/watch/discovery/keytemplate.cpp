@@ -22,20 +22,20 @@ constexpr qsizetype shortestLetters = 20;
 
 bool isHigh(char c) { return uchar(c) >= 0x80; }
 bool isControl(char c) { return uchar(c) < 0x20 || c == 0x7f; }
-bool isKeyWordByte(char c) { return isLetter(c) || isDigit(c) || isHigh(c) || isControl(c); }
+bool isTemplateWordByte(char c) { return isLetter(c) || isDigit(c) || isHigh(c) || isControl(c); }
 
 } // namespace
 
 bool isUuidAt(QByteArrayView text, qsizetype at)
 {
-    if (text.size() - at < uuidLength || (at > 0 && isKeyWordByte(text[at - 1])))
+    if (text.size() - at < uuidLength || (at > 0 && isTemplateWordByte(text[at - 1])))
         return false;
     for (qsizetype i = 0; i < uuidLength; ++i) {
         const bool dash = i == 8 || i == 13 || i == 18 || i == 23;
         if (dash ? text[at + i] != '-' : !isHexDigit(text[at + i]))
             return false;
     }
-    return at + uuidLength == text.size() || !isKeyWordByte(text[at + uuidLength]);
+    return at + uuidLength == text.size() || !isTemplateWordByte(text[at + uuidLength]);
 }
 
 bool isIdentifier(QByteArrayView word, bool isText)
@@ -98,14 +98,14 @@ QByteArray segmentGlob(QByteArrayView segment, bool isText)
             at += uuidLength;
             continue;
         }
-        if (!isKeyWordByte(segment[at])) {
+        if (!isTemplateWordByte(segment[at])) {
             if (segment[at] != '=' || !glob.endsInStar()) // the padding of base64
                 glob.add(segment[at]);
             ++at;
             continue;
         }
         const qsizetype start = at;
-        while (at < segment.size() && isKeyWordByte(segment[at]))
+        while (at < segment.size() && isTemplateWordByte(segment[at]))
             ++at;
         const QByteArrayView word = segment.sliced(start, at - start);
         if (isIdentifier(word, isText)) {
