@@ -13,6 +13,7 @@ set(fast
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector|keycrowds|possiblesample)|discovery/(keytemplate|nameshapes))"
     "watch/holds/(announcedholds|holdending|holdhistory|lossevidence)"
     "watch/state/(changetriage|droppedchanges|fieldowners|holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
+    "watch/state/(knownlockreads|peergroups|slotcalendar)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/((effects|sums|waits|keys)/[a-z]+|commands/(command|hold)[a-z]+|node/(nodetrace|capturefilter))"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"

@@ -164,15 +164,22 @@ SteadyTime oldWithoutTtlFrom(const LockRecord& record)
     return record.heldSince() + (isConnected ? threshold::oldWithoutTtlIfConnected : threshold::oldWithoutTtl);
 }
 
-bool hasAgedWithoutTtl(const LockRecord& record, SteadyTime now)
+SteadyTime agesWithoutTtlAt(const LockRecord& record)
 {
-    const auto hasReached = [&](Milliseconds age) {
-        const auto isReachedSince
-            = [&](SteadyTime start) { return record.verifiedAt < start + age && start + age <= now; };
-        return isReachedSince(record.heldSince()) || isReachedSince(record.surelyHeldSince());
-    };
-    return !record.hasDeadline()
-        && (hasReached(threshold::oldWithoutTtl) || hasReached(threshold::oldWithoutTtlIfConnected));
+    SteadyTime earliest = SteadyTime::max();
+    if (record.hasDeadline())
+        return earliest;
+
+    for (const SteadyTime start : { record.heldSince(), record.surelyHeldSince() }) {
+        for (const SteadyTime aged :
+            { start + threshold::oldWithoutTtl, start + threshold::oldWithoutTtlIfConnected }) {
+            if (aged > record.verifiedAt)
+                earliest = std::min(earliest, aged);
+        }
+    }
+    return earliest;
 }
+
+bool hasAgedWithoutTtl(const LockRecord& record, SteadyTime now) { return agesWithoutTtlAt(record) <= now; }
 
 } // namespace lockscope

@@ -108,6 +108,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     connect(&m_feed, &ChangeFeed::lost, this, &NodeWatcher::handleDeafness);
     connect(&m_feed, &ChangeFeed::flushed, this, &NodeWatcher::handleFlush);
     connect(&m_feed, &ChangeFeed::changed, this, &NodeWatcher::handleHearingChanged);
+    connect(&m_verifier, &LockVerifier::feedPauseChanged, &m_feed, &ChangeFeed::setPaused);
     m_feed.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
     if (!m_options.follow) // in a cluster, each direct read costs a redirect on the other masters
         m_passes.preferDirectReads();

@@ -174,6 +174,11 @@ bool PollWatch::isActive(const LockRecord& record) const
     return m_clock.now() - last < activeAge;
 }
 
+bool PollWatch::mayCheckEarly(const LockRecord& record) const
+{
+    return isActive(record) || (m_isEager && m_tracker.store().size() <= mostFollowedLocks);
+}
+
 bool PollWatch::takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now)
 {
     const auto rest = now - slot.verifiedAt;
@@ -186,8 +191,7 @@ bool PollWatch::takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now)
                                          : std::min(firstEarlyCheck, Milliseconds(rhythm->periodMs) * 3 / 5);
     else if (!m_isEager)
         interval = std::max(interval, 2 * (slot.verifiedAt - record.firstSeen));
-    const bool isWanted = isActive(record) || (m_isEager && m_tracker.store().size() <= mostFollowedLocks);
-    if (rest < interval || !isWanted || follows(record.id) || !canObserve(record))
+    if (rest < interval || !mayCheckEarly(record) || follows(record.id) || !canObserve(record))
         return false;
     --m_earlyChecks;
     return true;

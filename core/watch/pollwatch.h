@@ -48,6 +48,8 @@ public:
     void sample();
     /// Whether a lock should be verified ahead of its turn, to learn its idle time. Each `true` uses up an allowance.
     [[nodiscard]] bool takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now);
+    /// False if takeEarlyCheck() will not want this lock before its record changes.
+    [[nodiscard]] bool mayCheckEarly(const LockRecord& record) const;
 
     [[nodiscard]] PollingObstacle obstacle() const;
     /// True until the first sample().

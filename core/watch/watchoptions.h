@@ -55,7 +55,7 @@ struct WatchOptions {
     /// watch that must reach a verdict. Requires `follow`.
     bool probesEagerly = false;
     bool receivesAnnouncements = false; ///< subscribes to announcementChannel
-    /// Saves CPU time on a busy server by delaying changes a little: see ReadBatching and watchedDeltaInterval().
+    /// Paces the deltas for a window: see ChangeBacklog and watchedDeltaInterval().
     bool batchesChanges = false;
     /// Gets each lock that a discovery has read, with the age that the read may have erased. Engine thread; may be
     /// empty.

@@ -178,6 +178,12 @@ Status ServerLink::append(const Command& command)
     return {};
 }
 
+void ServerLink::setPaused(bool isPaused)
+{
+    if (m_state == State::Ready)
+        m_transport->setPaused(isPaused);
+}
+
 qint64 ServerLink::unsentBytes() const { return m_outgoing.size() + (m_transport ? m_transport->unsentBytes() : 0); }
 
 qint64 ServerLink::lastReceivedMs() const

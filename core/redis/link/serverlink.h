@@ -61,6 +61,8 @@ public:
     void hurry();
     /// Puts a command into the write of this turn, if the gate lets it pass.
     Status append(const Command& command);
+    /// See Transport::setPaused(). Only a ready link pauses, and the next link starts without a pause.
+    void setPaused(bool isPaused);
     /// The result of the command given to LinkUser::linkReauthenticate().
     void reauthenticated(const Status& result);
 

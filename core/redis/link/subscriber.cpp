@@ -409,6 +409,8 @@ void Subscriber::close()
     d->end(ErrorKind::Cancelled, d->link.lastError());
 }
 
+void Subscriber::setPaused(bool isPaused) { d->link.setPaused(isPaused); }
+
 bool Subscriber::isSubscribed() const { return d->isSubscribed; }
 
 Error Subscriber::lastError() const { return d->link.lastError(); }

@@ -38,6 +38,9 @@ public:
     void openTracking(const QList<QByteArray>& prefixes);
     static constexpr const char* invalidationChannel = "__redis__:invalidate";
     void close();
+    /// Leaves new messages in the system's buffer, or reads them again. The server keeps what does not fit there, so a
+    /// pause must be brief.
+    void setPaused(bool isPaused);
     [[nodiscard]] bool isSubscribed() const;
     [[nodiscard]] Error lastError() const;
     [[nodiscard]] TrafficCounters traffic() const;

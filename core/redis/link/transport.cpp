@@ -5,7 +5,18 @@
 #include "redis/link/tlstransport.h"
 #include "redis/link/unixtransport.h"
 
+#include <QSocketNotifier>
+
 namespace lockscope {
+
+// Qt's sockets cannot be told to stop reading. A limit on their buffer would make TLS read byte by byte.
+void Transport::setPaused(bool isPaused)
+{
+    for (const auto notifiers = device().findChildren<QSocketNotifier*>(); QSocketNotifier * notifier : notifiers) {
+        if (notifier->type() == QSocketNotifier::Read)
+            notifier->setEnabled(!isPaused);
+    }
+}
 
 std::unique_ptr<Transport> Transport::make(const ConnectionSpec& spec)
 {

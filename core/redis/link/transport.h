@@ -33,6 +33,9 @@ public:
     /// Bytes written that the system has not taken yet.
     [[nodiscard]] virtual qint64 unsentBytes() const = 0;
 
+    /// While it is paused, arriving bytes stay with the system and do not wake the thread. A read() may end the pause.
+    void setPaused(bool isPaused);
+
     /// The transport that the link kind asks for.
     [[nodiscard]] static std::unique_ptr<Transport> make(const ConnectionSpec& spec);
 

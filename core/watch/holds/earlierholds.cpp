@@ -188,6 +188,7 @@ void EarlierHolds::replace(std::vector<LockRecord> holds, bool needsProof)
     m_restored = needsProof ? RememberedAges::Proven : RememberedAges::OfSameHold;
     m_isEmpty = m_holds.isEmpty();
     m_pending = m_holds.size();
+    ++m_replacements;
 }
 
 bool EarlierHolds::isPending(const LockRecord& lock) const

@@ -30,6 +30,7 @@ public:
     /// Such an age has AgeDoubt::Rewritten. It is meant for display, and never for a selection.
     [[nodiscard]] bool recognize(LockRecord& lock, bool mayPresume) const;
     [[nodiscard]] bool isEmpty() const { return m_isEmpty; }
+    [[nodiscard]] quint32 replacements() const { return m_replacements; } ///< the calls of replace()
     /// Whether restore() would compare this lock with an earlier hold.
     [[nodiscard]] bool isPending(const LockRecord& lock) const;
 
@@ -46,6 +47,7 @@ private:
     RememberedAges m_restored = RememberedAges::OfSameHold;
     std::atomic<bool> m_isEmpty = true;
     std::atomic<qsizetype> m_pending = 0;
+    std::atomic<quint32> m_replacements = 0;
 };
 
 } // namespace lockscope

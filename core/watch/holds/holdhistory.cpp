@@ -46,7 +46,7 @@ HoldHistory::Pattern& HoldHistory::patternFor(const QByteArray& name)
     }
     Pattern& pattern = m_patterns[*found];
     pattern.used = pattern.total + pattern.expiries > 0; // a name that is seen once has not earned its place
-    ++m_changes;
+    pattern.changedAt = ++m_changes;
     return pattern;
 }
 
@@ -189,6 +189,23 @@ std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
         longestWithout(pattern, 1), pattern.total, pattern.isLeftToExpire(), pattern.name };
 }
 
+HoldHistory::News HoldHistory::newsSince(quint64 revision, const std::function<bool(QByteArrayView)>& isHeld)
+{
+    const std::lock_guard guard(m_mutex);
+    News news { m_changes, m_replacedAt > revision };
+    if (revision == m_changes)
+        return news;
+
+    for (Pattern& pattern : m_patterns) {
+        if (!isHeld(pattern.name))
+            continue;
+        pattern.used = true;
+        if (pattern.changedAt > revision)
+            news.patterns.append(pattern.name);
+    }
+    return news;
+}
+
 void HoldHistory::clear()
 {
     const std::lock_guard guard(m_mutex);
@@ -197,7 +214,7 @@ void HoldHistory::clear()
     m_hand = 0;
     m_hasFormerGroups = false;
     m_lockKeys.clear();
-    ++m_changes;
+    m_replacedAt = ++m_changes;
 }
 
 quint64 HoldHistory::changes() const
@@ -254,6 +271,7 @@ bool HoldHistory::addFromJson(const QByteArray& text)
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
+        m_replacedAt = m_changes;
         pattern.used = true;
         if (saved[QStringLiteral("former_group")].toBool())
             pattern.isFormerGroup = true;

@@ -68,6 +68,16 @@ public:
     /// Nothing if no hold of such a key has ended yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
 
+    /// What was learned between two calls of newsSince().
+    struct News {
+        quint64 revision = 0; ///< for the next call
+        bool concernsAll = false; ///< the history was loaded or cleared
+        QList<QByteArray> patterns {}; ///< that are held, and whose usual hold may have changed
+    };
+    /// `isHeld` says whether a lock of a pattern is held now, and must not call the history. The history keeps such
+    /// patterns when it makes room.
+    [[nodiscard]] News newsSince(quint64 revision, const std::function<bool(QByteArrayView)>& isHeld);
+
     /// Forgets everything that was learned, but not the earlier holds.
     void clear();
     /// Grows with everything that is learned.
@@ -85,6 +95,7 @@ private:
         std::array<quint16, bucketCount> counts {};
         quint32 total = 0;
         quint32 expiries = 0;
+        quint64 changedAt = 0; ///< the value of m_changes
         qint64 lastUnusualMs = 0; ///< when the last hold that was not usual and was counted ended
         quint8 tooLongInARow = 0;
         quint8 tailBucket = 0; ///< the longest hold of the slow tail; 0: none
@@ -116,6 +127,7 @@ private:
     QHash<QByteArray, size_t> m_index;
     size_t m_hand = 0; ///< where the search for room continues
     quint64 m_changes = 0;
+    quint64 m_replacedAt = 0; ///< the value of m_changes when the history was last loaded or cleared
     bool m_hasFormerGroups = false; ///< if not, a key needs only one pattern
 };
 

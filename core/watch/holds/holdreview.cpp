@@ -39,20 +39,24 @@ int suspectFactor(const LockRecord& record, const KnownRole& known, const HoldHi
     return holds >= 20 ? 4 : holds >= 8 ? 10 : 20;
 }
 
-/// The TTL that the lock got, if the holder has used too much of it without a renewal. Else 0.
-Milliseconds overdueLease(const LockRecord& record, LockRole role, SteadyTime now)
+/// A TTL that its holder has not renewed.
+struct UnrenewedLease {
+    Milliseconds length { 0 };
+    SteadyTime overdueAt = SteadyTime::max(); ///< when the holder has used too much of it
+};
+
+UnrenewedLease unrenewedLeaseOf(const LockRecord& record, LockRole role, SteadyTime now)
 {
     // Each new reader or permit resets the TTL of a shared lock.
     if (!record.hasDeadline() || record.renewals > 0 || record.mode != LockMode::Exclusive
         || role == LockRole::QueuedJob)
         return {};
     // The age from a token does not count here: the lock may have been renewed before the watch began.
-    const Milliseconds unrenewed = std::chrono::duration_cast<Milliseconds>(now - record.firstSeen)
-        + std::chrono::seconds(std::max<qint64>(record.idleSeconds(), 0));
-    const Milliseconds lease = unrenewed + record.remaining(now);
+    const SteadyTime since = record.firstSeen - std::chrono::seconds(std::max<qint64>(record.idleSeconds(), 0));
+    const Milliseconds length = std::chrono::duration_cast<Milliseconds>(now - since) + record.remaining(now);
     // A scheduler shortens the TTL after the job, and then lets the lock expire.
     const Milliseconds shortest = role == LockRole::Schedule ? longestUnrenewedHold : shortestUnrenewedHold;
-    return unrenewed >= std::clamp(lease * 2 / 3, shortest, longestUnrenewedHold) ? lease : 0ms;
+    return { length, since + std::clamp(length * 2 / 3, shortest, longestUnrenewedHold) };
 }
 
 /// The longest hold that is known to be normal. One long hold may have been a stuck lock that an operator deleted, but
@@ -117,12 +121,37 @@ LockDoubts reviewedDoubts(
         doubts.pattern = usual->pattern;
     } else if (usual && record.heldFor(now) <= 2 * longestNormalHold(*usual)) {
         doubts.usualHolds = isUsualWanted ? usual->holds : 0;
-    } else if (const Milliseconds lease = overdueLease(record, known.role, now); lease > 0ms) {
-        doubts.usualHoldMs = asUsualMs(lease);
+    } else if (const UnrenewedLease lease = unrenewedLeaseOf(record, known.role, now); lease.overdueAt <= now) {
+        doubts.usualHoldMs = asUsualMs(lease.length);
     }
     // Counts and limits drift with every hold of a peer. Only another conclusion is worth a new record.
     const bool isSame = doubts.holdLength() == before.holdLength() && doubts.holdFactorLog2 == before.holdFactorLog2;
     return isSame ? before : doubts;
+}
+
+SteadyTime nextHoldReview(const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, SteadyTime now)
+{
+    const KnownRole known = knownRoleOf(record.key, record.family);
+    const SteadyTime overdueAt = unrenewedLeaseOf(record, known.role, now).overdueAt;
+    SteadyTime next = overdueAt > now ? overdueAt : SteadyTime::max();
+    const auto reviewWhenPassed = [&next, now](Milliseconds age, Milliseconds limit) {
+        if (age <= limit)
+            next = std::min(next, now + (limit - age));
+    };
+
+    const Milliseconds held = record.surelyHeldFor(now);
+    reviewWhenPassed(held, known.usualHold);
+    if (!ofGroup)
+        return next;
+
+    reviewWhenPassed(record.heldFor(now), 2 * longestNormalHold(*ofGroup));
+    if (const int factor = suspectFactor(record, known, *ofGroup); factor > 0) {
+        // The doubts of a long hold say how often its length has doubled.
+        const auto nextDoubling = qint64(std::bit_ceil(quint64(held / ofGroup->limit) + 1));
+        const bool isSuspect = held > ofGroup->limit * factor;
+        reviewWhenPassed(held, ofGroup->limit * (isSuspect ? nextDoubling : factor));
+    }
+    return next;
 }
 
 } // namespace lockscope

@@ -18,5 +18,9 @@ inline constexpr Milliseconds shortestSuspectHold { 10'000 };
 /// `heldPeers`: how many similar keys are held now, this one included.
 [[nodiscard]] LockDoubts reviewedDoubts(
     const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, quint32 heldPeers, SteadyTime now);
+/// Before this time, reviewedDoubts() comes to the same conclusion as at `now`, unless its other arguments change.
+/// SteadyTime::max() if it always does.
+[[nodiscard]] SteadyTime nextHoldReview(
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& ofGroup, SteadyTime now);
 
 } // namespace lockscope

@@ -39,6 +39,12 @@ void ChangeFeed::setPrefetch(const KeyEventBatch::Prefetch& prefetch)
     m_trackingListener.setPrefetch(prefetch);
 }
 
+void ChangeFeed::setPaused(bool isPaused)
+{
+    m_keyspaceListener.setPaused(isPaused);
+    m_trackingListener.setPaused(isPaused);
+}
+
 void ChangeFeed::connectEar(Ear& ear)
 {
     connect(&ear.listener, &ChangeListener::subscribed, this, [this, &ear] { handleSubscribed(ear); });
@@ -72,7 +78,9 @@ void ChangeFeed::takeFacts(const ServerFacts& facts)
 
     // The subscriptions receive nothing while they are being opened, which says nothing of the rate.
     const bool isSubscribed = mode() != ListenMode::Polling;
-    m_room.take(facts, isSubscribed ? std::optional(traffic().bytesReceived) : std::nullopt);
+    const ReceivedMessages received { traffic().bytesReceived,
+        m_keyspaceListener.announcedKeys() + m_trackingListener.announcedKeys() };
+    m_room.take(facts, isSubscribed ? std::optional(received) : std::nullopt);
 }
 
 void ChangeFeed::followRoom()

@@ -33,6 +33,8 @@ public:
     /// The server was probed on a new link.
     void begin(const ServerFacts& facts);
     void stop();
+    /// See Subscriber::setPaused().
+    void setPaused(bool isPaused);
     /// Asks for the setting again: somebody may have changed it.
     void recheck();
     /// The latest INFO reply, for the free memory and the rate of changes. Call it about once a second.

@@ -21,6 +21,7 @@ ChangeListener::ChangeListener(const ConnectionSpec& spec, std::shared_ptr<const
 
 void ChangeListener::hear(const KeyEvent& event, bool isMatched)
 {
+    ++m_announcedKeys;
     if (isMatched || m_globs.isEmpty() || globsMatch(m_globs, event.key))
         m_batch.add(event);
 }

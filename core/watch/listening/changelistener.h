@@ -16,8 +16,11 @@ public:
 
     void setPrefetch(KeyEventBatch::Prefetch prefetch) { m_batch.setPrefetch(std::move(prefetch)); }
     virtual void close() { m_subscriber.close(); }
+    void setPaused(bool isPaused) { m_subscriber.setPaused(isPaused); }
     [[nodiscard]] bool isSubscribed() const { return m_subscriber.isSubscribed(); }
     [[nodiscard]] TrafficCounters traffic() const { return m_subscriber.traffic(); }
+    /// How many changes the server has announced, including those that match no glob.
+    [[nodiscard]] quint64 announcedKeys() const { return m_announcedKeys; }
     void mark(UniqueFunction<void(Status)> handler) { m_subscriber.mark(std::move(handler)); }
     /// Wall clock of its last sign of life.
     [[nodiscard]] qint64 lastHeardMs() const { return m_subscriber.lastHeardMs(); }
@@ -46,6 +49,7 @@ protected:
 
 private:
     KeyEventBatch m_batch;
+    quint64 m_announcedKeys = 0;
 };
 
 } // namespace lockscope

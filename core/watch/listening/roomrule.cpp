@@ -18,9 +18,9 @@ constexpr int resubscribeWaitGrowth = 4;
 constexpr qint64 smallestAdvisedLimitBytes = qint64(1) << 20;
 constexpr auto messageRatePeriod = 10s;
 /// Replies to PING would pass for the cost of fewer changes.
-constexpr double fewestChangesToLearnFrom = 50;
+constexpr double fewestChangesToLearnFrom = 10;
 /// INFO is read less often than the subscription, so the start of a burst looks like a few huge changes.
-constexpr double mostBytesPerChange = 1024;
+constexpr double mostMessagesPerChange = 4;
 
 /// Half of the room is left for the data to grow.
 qint64 fittingLimitFor(qint64 roomBytes)
@@ -144,19 +144,25 @@ void MessageRate::takeChanges(qint64 changes, SteadyTime now)
     m_changes.add(m_changesTotal, now);
 }
 
-void MessageRate::takeReceived(std::optional<quint64> bytes, SteadyTime now)
+void MessageRate::takeReceived(std::optional<ReceivedMessages> received, SteadyTime now)
 {
-    if (!bytes)
-        return m_received.clear();
+    if (!received) {
+        m_received.clear();
+        m_receivedKeys.clear();
+        return;
+    }
 
-    m_received.add(qint64(*bytes), now);
+    m_received.add(qint64(received->bytes), now);
+    m_receivedKeys.add(qint64(received->keys), now);
     const std::optional<double> measured = m_received.perSecond();
     if (!measured)
         return;
 
     m_lastMeasured = *measured;
-    if (const double changes = m_changes.perSecond().value_or(0); changes >= fewestChangesToLearnFrom)
-        m_bytesPerChange = std::min(*measured / changes, mostBytesPerChange);
+    const double changes
+        = std::max(m_changes.perSecond().value_or(0), m_receivedKeys.perSecond().value_or(0) / mostMessagesPerChange);
+    if (changes >= fewestChangesToLearnFrom)
+        m_bytesPerChange = *measured / changes;
 }
 
 double MessageRate::bytesPerSecond() const

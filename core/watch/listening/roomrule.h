@@ -49,14 +49,20 @@ private:
     bool m_isFirst = true;
 };
 
+/// All that the subscriptions have received so far.
+struct ReceivedMessages {
+    quint64 bytes = 0;
+    quint64 keys = 0; ///< how many names of changed keys were among them
+};
+
 /// The rate at which the server would buffer messages for a subscription, over the last seconds. Without a
 /// subscription, it follows from the server's count of changes and the bytes that a change has caused before.
 class MessageRate {
 public:
     /// `changes`: a new reading of ServerFacts::changes.
     void takeChanges(qint64 changes, SteadyTime now);
-    /// `bytes`: all that the subscriptions have received so far; empty while there is none.
-    void takeReceived(std::optional<quint64> bytes, SteadyTime now);
+    /// `received` is empty while there is no subscription.
+    void takeReceived(std::optional<ReceivedMessages> received, SteadyTime now);
 
     [[nodiscard]] double bytesPerSecond() const;
 
@@ -75,6 +81,7 @@ private:
 
     Window m_changes;
     Window m_received;
+    Window m_receivedKeys;
     qint64 m_lastChanges = -1;
     qint64 m_changesTotal = 0; ///< unlike the server's count, it does not drop at a save
     double m_lastMeasured = 0; ///< bytes per second

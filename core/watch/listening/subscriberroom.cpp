@@ -42,11 +42,11 @@ void SubscriberRoom::begin(const ServerFacts& facts)
     recheck();
 }
 
-void SubscriberRoom::take(const ServerFacts& facts, std::optional<quint64> receivedBytes)
+void SubscriberRoom::take(const ServerFacts& facts, std::optional<ReceivedMessages> received)
 {
     const bool wasReading = readsLimits();
     takeFacts(facts);
-    m_rate.takeReceived(receivedBytes, steadyNow());
+    m_rate.takeReceived(received, steadyNow());
     if (!wasReading)
         recheck();
     decideAndReport();

@@ -16,8 +16,8 @@ public:
 
     /// The facts of a new connection. Does not call `onChanged`.
     void begin(const ServerFacts& facts);
-    /// The latest facts, and all bytes that the subscriptions have received so far; empty while there is none.
-    void take(const ServerFacts& facts, std::optional<quint64> receivedBytes);
+    /// The latest facts, and all that the subscriptions have received so far; empty while there is none.
+    void take(const ServerFacts& facts, std::optional<ReceivedMessages> received);
     /// Reads the server's settings again, if they matter.
     void recheck();
     /// Abandons a sample that is being taken. The decision stands until begin().

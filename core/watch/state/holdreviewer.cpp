@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/holdreviewer.h"
 
+#include "families/familyregistry.h"
 #include "families/lockrole.h"
 #include "watch/holds/holdreview.h"
 #include "watch/state/lockannotations.h"
@@ -67,14 +68,33 @@ bool HoldReviewer::restoreAge(LockStore::Slot& slot)
     return true;
 }
 
+void HoldReviewer::wakeChangedGroups(WatchedPlace place)
+{
+    const Basis basis { &holds(), &FamilyRegistry::instance(), m_shared ? m_shared->earlier().replacements() : 0 };
+    const bool isNewBasis = std::exchange(m_basis, basis) != basis;
+
+    PeerGroups& peers = m_store.peers();
+    const auto groupOf = [place](QByteArrayView name) { return PeerGroups::idOf(name, place.database, place.node); };
+    const HoldHistory::News news
+        = holds().newsSince(m_historyRevision, [&](QByteArrayView name) { return peers.sizeOf(groupOf(name)) > 0; });
+    m_historyRevision = news.revision;
+    for (const QByteArray& pattern : news.patterns)
+        peers.noteChanged(groupOf(pattern));
+
+    peers.wakeChanged(m_store.reviews());
+    if (isNewBasis || news.concernsAll)
+        m_store.reviews().wakeAll();
+}
+
 bool HoldReviewer::review(WatchedPlace place, quint32 count, std::optional<Milliseconds> timeLimit)
 {
     // A whole group can become overdue at once. Part of a round must not change more rows than fit into a frame.
     constexpr quint32 mostChangesPerPart = 500;
-    const quint32 slots = m_store.slotCount();
-    const quint32 mostChanges = count < slots ? mostChangesPerPart : slots;
+    const quint32 mostChanges = count < m_store.slotCount() ? mostChangesPerPart : count;
     quint32 changes = 0;
     const SteadyTime now = m_clock.now();
+    if (m_nextSlot == 0)
+        wakeChangedGroups(place);
 
     // The places of a store run in one thread, so they share the time limit in proportion to their locks.
     quint32 locksOfAllPlaces = 0;
@@ -84,31 +104,38 @@ bool HoldReviewer::review(WatchedPlace place, quint32 count, std::optional<Milli
         return readsClock && (m_clock.now() - now) * locksOfAllPlaces >= *timeLimit * locksOfPlace;
     };
 
-    for (quint32 looked = 0; looked < std::min(slots, count) && changes < mostChanges; ++looked) {
-        m_reviewed = (m_reviewed + 1) % slots;
-        if (m_reviewed == 0)
-            m_heldByPattern = std::exchange(m_heldInRound, {});
-        m_store.prefetch(m_reviewed + LockStore::prefetchDistance);
-        LockStore::Slot& slot = m_store.slot(m_reviewed);
-        locksOfAllPlaces += slot.alive ? 1 : 0;
-        if (!place.owns(slot) || slot.record().state == LockState::Stale)
+    SlotCalendar& calendar = m_store.reviews();
+    std::optional<quint32> due = calendar.nextDue(m_nextSlot, now);
+    for (bool hasTime = true; due && hasTime && locksOfAllPlaces < count && changes < mostChanges;
+         due = calendar.nextDue(*due + 1, now)) {
+        m_store.prefetch(*due + LockStore::prefetchDistance);
+        LockStore::Slot& slot = m_store.slot(*due);
+        if (!slot.alive || slot.record().state == LockState::Stale) {
+            calendar.set(*due, SlotCalendar::never);
+            m_store.peers().assign(*due, PeerGroups::none);
+            continue;
+        }
+        ++locksOfAllPlaces;
+        if (!place.owns(slot))
             continue;
 
         ++locksOfPlace;
         const bool isRestored = restoreAge(slot);
         changes += reviewHold(slot, now) || isRestored ? 1 : 0;
-        if (hasUsedItsTime())
-            break;
+        hasTime = !hasUsedItsTime();
     }
+
+    m_nextSlot = due.value_or(0);
+    m_isBehind = due && locksOfPlace > 0;
     return changes > 0;
 }
 
 void HoldReviewer::reviewAll(WatchedPlace place)
 {
+    // The first round counts the peers, and the second one reviews the groups that have grown.
+    m_nextSlot = 0;
     review(place, m_store.slotCount());
-    // The first round has counted the peers.
-    if (!m_heldByPattern.isEmpty() || !m_heldInRound.isEmpty())
-        review(place, m_store.slotCount());
+    review(place, m_store.slotCount());
 }
 
 void HoldReviewer::reviewAcquisition(LockStore::Slot& slot)
@@ -127,18 +154,29 @@ void HoldReviewer::reviewAcquisition(LockStore::Slot& slot)
 bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
     const LockRecord& record = slot.record();
-    if (record.heldFor(now) < shortestCountedHold)
+    const quint32 index = record.id.slot;
+    const Milliseconds held = record.heldFor(now);
+    if (held < shortestCountedHold) {
+        m_store.peers().assign(index, PeerGroups::none);
+        m_store.reviews().set(index, now + (shortestCountedHold - held));
         return false;
+    }
+
+    const PeerGroups::Id group = PeerGroups::idOf(peerPatternOf(record.key), record.database, record.node);
+    m_store.peers().assign(index, group);
+    if (held < shortestSuspectHold) {
+        m_store.reviews().set(index, now + (shortestSuspectHold - held));
+        return false;
+    }
+
     const std::optional<HoldHistory::Usual> usual = holds().usual(record.key);
-    if (usual)
-        ++m_heldInRound[usual->pattern];
-    if (record.heldFor(now) < shortestSuspectHold)
-        return false;
-    LockDoubts doubts = reviewedDoubts(record, usual, usual ? m_heldByPattern.value(usual->pattern) : 0, now);
-    if (record.extras->doubts ? doubts == *record.extras->doubts : doubts.isEmpty())
-        return false;
-    setDoubts(m_store, slot, std::move(doubts));
-    return true;
+    LockDoubts doubts = reviewedDoubts(record, usual, m_store.peers().sizeOf(group), now);
+    const bool isChanged = record.extras->doubts ? doubts != *record.extras->doubts : !doubts.isEmpty();
+    if (isChanged)
+        setDoubts(m_store, slot, std::move(doubts));
+    // The change has woken the slot, and may have replaced its record.
+    m_store.reviews().set(index, nextHoldReview(slot.record(), usual, now));
+    return isChanged;
 }
 
 } // namespace lockscope

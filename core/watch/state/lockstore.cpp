@@ -125,8 +125,15 @@ LockStore::Slot& LockStore::insert(LockRecord record)
     return target;
 }
 
+void LockStore::wake(const Slot& slot)
+{
+    m_reviews.wake(slot.record().id.slot);
+    m_reads.wake(slot.record().id.slot);
+}
+
 LockRecord& LockStore::edit(Slot& slot)
 {
+    wake(slot);
     if (slot.m_isShared)
         slot.m_node = new SharedLock::Node(slot.record());
     slot.m_isShared = false;
@@ -138,6 +145,7 @@ LockRecord& LockStore::edit(Slot& slot)
 
 void LockStore::touch(Slot& slot)
 {
+    wake(slot);
     if (slot.dirty)
         return;
     slot.dirty = true;
@@ -203,6 +211,9 @@ void LockStore::remove(Slot& slot)
     const LockId id = slot.record().id;
     if (slot.told)
         m_removed.push_back(id);
+    m_reviews.set(id.slot, SlotCalendar::never);
+    m_reads.set(id.slot, SlotCalendar::never);
+    m_peers.assign(id.slot, PeerGroups::none);
     slot.alive = false;
     slot.told = false;
     slot.m_node.reset();

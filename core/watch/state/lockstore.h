@@ -4,6 +4,8 @@
 #include "base/bringnear.h"
 #include "locks/changes/lockdelta.h"
 #include "locks/changes/lockprefetch.h"
+#include "watch/state/peergroups.h"
+#include "watch/state/slotcalendar.h"
 
 #include <QVarLengthArray>
 
@@ -118,6 +120,13 @@ public:
     void forgetPasses(const WatchedPlace& place);
     void remove(Slot& slot);
 
+    /// When each hold is reviewed next, and when each lock may have to be read again. A change of a record wakes its
+    /// slot in both. The places of a store share them.
+    [[nodiscard]] SlotCalendar& reviews() { return m_reviews; }
+    [[nodiscard]] SlotCalendar& reads() { return m_reads; }
+    /// A lock that is removed leaves its group.
+    [[nodiscard]] PeerGroups& peers() { return m_peers; }
+
     [[nodiscard]] bool hasChanges() const { return !m_changed.empty() || !m_removed.empty() || !m_postponed.empty(); }
     /// Fills reset, removed and changed.
     void takeChanges(LockDelta& delta);
@@ -138,6 +147,7 @@ private:
     [[nodiscard]] size_t cellOf(const Slot& slot) const;
     [[nodiscard]] quint32 takeFreeSlot();
     [[nodiscard]] Slot& storedSlot(quint32 index) { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
+    void wake(const Slot& slot);
     void applyPostponed(quint32 index);
     void dropPostponed();
     void growIndex();
@@ -153,6 +163,9 @@ private:
     std::vector<Update> m_postponed; // oldest first
     std::vector<quint32> m_appliedUpdates; // by slot: how many of m_postponed it has had
     quint32 m_nextUpdated = 0; // no earlier slot awaits an update
+    SlotCalendar m_reviews;
+    SlotCalendar m_reads;
+    PeerGroups m_peers;
 };
 
 /// One database on one master.

@@ -108,12 +108,13 @@ public:
 
     /// What is on screen: these keep the history of their renewals, however many others renew.
     void setCloselyWatched(std::vector<LockId> ids) { m_deadlines.renewals().setVisible(std::move(ids)); }
-    /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
+    /// Looks at the locks that are due, for those that are held far longer than others of such names. True if that
     /// brought news. See HoldReviewer::review().
     bool reviewHolds(quint32 count, std::optional<Milliseconds> timeLimit = {})
     {
         return m_reviewer.review(m_place, count, timeLimit);
     }
+    [[nodiscard]] bool isReviewBehind() const { return m_reviewer.isBehind(); }
     void reviewAllHolds() { m_reviewer.reviewAll(m_place); }
 
     /// Records read from now on belong to this pass. Kept in sixteen bits; 0 stands for none.

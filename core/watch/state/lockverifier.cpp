@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockverifier.h"
 
-#include "assessment/assessment.h"
 #include "base/async/singleshot.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/elements.h"
@@ -13,13 +12,10 @@ namespace lockscope {
 namespace {
 
 constexpr auto turnInterval = 50ms;
-constexpr int turnsPerSecond = 20;
-/// For a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.
+/// While polling a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.
 constexpr auto idleTurnInterval = 250ms;
-/// The same while changes are announced, so that reading locks again is only a safeguard.
+/// While changes are announced, so that reading locks again is only a safeguard.
 constexpr auto idleLiveTurnInterval = 500ms;
-/// Known locks are read again in turn, each at most once in this time.
-constexpr auto verifyRound = 1500ms;
 /// Even without a limit the round of re-reading is only a round.
 constexpr int unlimitedRate = 2000;
 /// Locks looked at in a turn for being held unusually long: a million in a minute, a quarter of a millisecond each
@@ -27,12 +23,9 @@ constexpr int unlimitedRate = 2000;
 constexpr quint32 reviewedPerTurn = 1024;
 /// On a slow or starved CPU, so many reviews could fill the whole turn, and leave no time for the replies of a scan.
 constexpr Milliseconds longestReviewPerTurn = turnInterval / 10;
-constexpr auto visibleRound = 1000ms;
 constexpr auto readAgainDelay = 500ms;
 /// With more keys waiting, imprecise deadlines are left to the round of known locks.
 constexpr size_t calmBacklog = 2000;
-/// So many waiting keys are a batch already.
-constexpr size_t fullReadBatch = 64;
 
 bool isImprecise(const LockStore::Slot& slot)
 {
@@ -60,7 +53,6 @@ LockVerifier::LockVerifier(
     , m_tracker(tracker)
     , m_follow(options.follow)
     , m_isEager(options.probesEagerly)
-    , m_batchesReads(options.batchesChanges)
     , m_explicitMatch(options.hasExplicitMatch())
     , m_wantsAllFamilies(options.families.isEmpty())
     , m_backlogLimit(size_t(options.backlogLimit))
@@ -74,8 +66,10 @@ LockVerifier::LockVerifier(
     , m_holders(connection, clock, tracker, m_budget)
     , m_polls(connection, clock, tracker, m_queue, options.follow && options.probesEagerly)
     , m_routineReads(clock, tracker, m_polls)
+    , m_knownLocks(tracker, m_queue, m_polls, m_nonLocks)
     , m_lossCheck(connection, clock, tracker,
           [this](const KeyReading& reading, const ChangeHints& hints) { applyReading(reading, hints); })
+    , m_pauses([this] { return mayPauseFeed(); }, [this](bool isPaused) { Q_EMIT feedPauseChanged(isPaused); })
 {
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setPlanner(&m_routineReads);
@@ -120,6 +114,7 @@ void LockVerifier::start()
 void LockVerifier::stop()
 {
     m_running = false;
+    m_pauses.resume();
     m_lossCheck.stop();
     m_queue.clear();
     m_turnTimer.stop();
@@ -133,6 +128,8 @@ void LockVerifier::stop()
 void LockVerifier::setHearing(ListenMode mode)
 {
     m_hearsVerbs = mode == ListenMode::Notifications;
+    if (m_nonLocks.isHeard() && mode == ListenMode::Polling)
+        m_tracker.store().reads().wakeAll(); // the locks can no longer rest
     m_nonLocks.setHeard(mode != ListenMode::Polling);
     const bool isAnnounced = mode == ListenMode::Notifications || mode == ListenMode::Tracking;
     m_tracker.setHearsChanges(isAnnounced);
@@ -150,16 +147,28 @@ bool LockVerifier::isLockName(QByteArrayView key) const
     return m_explicitMatch || hasLockLikeName(key) || isWanted(key);
 }
 
-void LockVerifier::learnBatching(const KeyEvent& event)
+/// Call before the change is queued.
+void LockVerifier::learnBatching(const KeyEvent& event, bool hasLockName)
 {
-    if (!m_batchesReads || (event.verb != KeyVerb::Touched && !isFinal(event.verb))
-        || m_queue.backlog() >= fullReadBatch)
-        return;
+    const SteadyTime now = m_clock.now();
     const LockStore::Slot* slot = m_tracker.find(event.key);
-    if (m_queue.hasUnreadChange(event.key) && (slot || isLockName(event.key)))
-        m_batching.noteChange(event.key, 0ms);
-    else if (slot)
-        m_batching.noteChange(event.key, slot->record().surelyHeldFor(m_clock.now()));
+    if (slot || hasLockName || m_triage.familyOf(event.key) != FamilyId::None) {
+        const bool mayBeEnd = event.verb == KeyVerb::Touched || isFinal(event.verb);
+        std::optional<Milliseconds> age;
+        if (mayBeEnd && m_queue.hasUnreadChange(event.key))
+            age = 0ms;
+        else if (mayBeEnd && slot)
+            age = slot->record().surelyHeldFor(now);
+        m_batching.noteChange(event.key, age, now);
+    }
+}
+
+bool LockVerifier::mayPauseFeed()
+{
+    // A release that is heard only after the deadline would pass for an expiry.
+    const SteadyTime now = m_clock.now();
+    const bool isDeadlineNear = m_armedFor && *m_armedFor < now + ReadBatching::delay + socketSkew;
+    return !isDeadlineNear && m_batching.mayBatch(now);
 }
 
 KeyType LockVerifier::likelyTypeOf(QByteArrayView key, const ChangeHints& hints)
@@ -303,7 +312,9 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
     const bool hasLockName = isLockName(change.key);
     if (!hasLockName)
         learnFromChange(change);
-    learnBatching(change);
+    // The further notifications of one command are no further changes.
+    if (previous == KeyVerb::Ignored || isFinal(change.verb))
+        learnBatching(change, hasLockName);
     m_tracker.noteAnnouncement(change.key, change.verb, hasLockName);
     m_lossCheck.release(change.key);
     // The write to a structure may not have been worth reading, and has then left the read to its TTL.
@@ -312,6 +323,11 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
         handleTouch(change, heardAll);
     else
         handleNotification(change, previous);
+
+    if (m_batching.mayBatch(m_clock.now()))
+        m_pauses.noteChange(change.key.size());
+    else
+        m_pauses.resume();
 }
 
 /// `previous`: the verb that the same command or script has published before this one, if any.
@@ -366,9 +382,10 @@ void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
     const std::optional<VerifyQueue::Priority> priority = isKnown
         ? VerifyQueue::Priority::Normal
         : m_triage.admit(key, hints.writtenType, isLikely, { m_queue, m_budget, m_backlogLimit });
-    const Milliseconds delay = isLikely && m_queue.backlog() < fullReadBatch ? m_batching.delayOf(key) : 0ms;
+    if (!isLikely && m_batching.isBusy(m_clock.now()) && !m_triage.storesData(key, hints.writtenType))
+        m_batching.noteUnknownKey(m_clock.now());
     if (priority)
-        m_queue.request(key, *priority, hints, false, delay);
+        m_queue.request(key, *priority, hints);
     else if (isLikely)
         Q_EMIT overloaded();
     else if (hints.byEvent)
@@ -417,7 +434,8 @@ void LockVerifier::verifyMoved(const QByteArray& key, const ChangeHints& hints, 
 
 void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& hints)
 {
-    m_lookedAt = reading.receivedAt;
+    m_knownLocks.noteReading(reading.receivedAt);
+    m_pauses.noteReply();
     if (reading.outcome == KeyReading::Outcome::Failed) {
         const bool linkLost
             = reading.error->kind == ErrorKind::ConnectionLost || reading.error->kind == ErrorKind::Cancelled;
@@ -504,15 +522,8 @@ void LockVerifier::refineDeadlines(const KeyReading& reading)
         // A routine read may ask only for the key's TTL, which does not measure the deadlines of holders.
         if (slot && isImprecise(*slot))
             m_queue.request(*key, VerifyQueue::Priority::Background,
-                mayEndBeforeKey(slot->record()) ? ChangeHints() : routineHints());
+                mayEndBeforeKey(slot->record()) ? ChangeHints() : m_knownLocks.routineHints());
     }
-}
-
-ChangeHints LockVerifier::routineHints() const
-{
-    ChangeHints hints;
-    hints.routine = m_polls.routine();
-    return hints;
 }
 
 void LockVerifier::armDeadlineTimer()
@@ -537,7 +548,8 @@ void LockVerifier::pokeDueLocks()
         // Before the deadline, the question is only whether a renewal is overdue or one of the holders has expired.
         const LockStore::Slot* slot = m_tracker.findSettled(*key);
         const bool isRenewalCheck = slot && !slot->record().extras->holders;
-        m_queue.request(*key, VerifyQueue::Priority::Urgent, isRenewalCheck ? routineHints() : ChangeHints());
+        m_queue.request(
+            *key, VerifyQueue::Priority::Urgent, isRenewalCheck ? m_knownLocks.routineHints() : ChangeHints());
     }
     armDeadlineTimer();
     Q_EMIT changed();
@@ -557,61 +569,37 @@ size_t LockVerifier::waitingLocks() const
 void LockVerifier::verifyInTurn()
 {
     const SteadyTime now = m_clock.now();
-    verifyVisible(now);
+    m_knownLocks.requestVisible(now);
     m_polls.sample();
-    const LockStore& store = m_tracker.store();
-    const quint32 slots = store.slotCount();
-    // Reviewing a small table more than about twice per second only costs idle CPU time.
-    const auto reviewed = quint32(2 * qint64(slots) * m_turnTimer.interval() / 1000 + 1);
-    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, reviewed), longestReviewPerTurn))
+    if (m_tracker.reviewHolds(reviewedPerTurn, longestReviewPerTurn))
         Q_EMIT changed();
+
+    // While polling, the reads of a small table are spread over the turns of a second.
+    const bool isHeard = m_nonLocks.isHeard();
+    const std::chrono::duration<double> turn = isHeard ? m_turnTimer.intervalAsDuration() : turnInterval;
     const double rate = m_budget.isLimited() ? m_budget.keysPerSecond() : unlimitedRate;
-    const int keysPerTurn = std::max(1, int(rate / turnsPerSecond));
-    if (waitingLocks() > size_t(keysPerTurn))
-        return; // their changes come first
-    const int enough = std::min(keysPerTurn, int(store.size() / 20) + 1);
-    // A cluster that is down answers SCAN, refuses to have keys read, and tells nobody: one is read however quiet it
-    // is.
-    bool isSample = now - m_lookedAt > verifyRound;
-    int asked = 0;
-    for (quint32 looked = 0; looked < std::min<quint32>(slots, 4096) && asked < enough; ++looked) {
-        m_nextSlot = (m_nextSlot + 1) % slots;
-        const LockStore::Slot& slot = store.slot(m_nextSlot);
-        if (!m_tracker.owns(slot) || !(isSample || isDue(slot, verifyRound, now) || m_polls.takeEarlyCheck(slot, now)))
-            continue;
-        if (std::exchange(isSample, false))
-            m_lookedAt = now;
-        m_queue.request(slot.record().key, VerifyQueue::Priority::Background, routineHints());
-        ++asked;
-    }
-    const bool isIdle = slots <= reviewedPerTurn && m_queue.backlog() == 0;
-    const Milliseconds idleInterval = m_nonLocks.isHeard() ? idleLiveTurnInterval : idleTurnInterval;
-    if (const Milliseconds interval = isIdle ? idleInterval : turnInterval;
-        interval != m_turnTimer.intervalAsDuration())
+    const int keysPerTurn = std::max(1, int(rate * turn.count()));
+    const int enough = isHeard ? keysPerTurn : std::min(keysPerTurn, int(m_tracker.store().size() / 20) + 1);
+    if (waitingLocks() <= size_t(keysPerTurn)) // otherwise their changes come first
+        m_knownLocks.requestDue(enough, now);
+
+    if (const Milliseconds interval = nextTurnInterval(); interval != m_turnTimer.intervalAsDuration())
         m_turnTimer.start(interval);
 }
 
-/// Where every change is heard, a lock that nobody doubts is read again only in case something went by unheard.
-bool LockVerifier::isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const
+Milliseconds LockVerifier::nextTurnInterval() const
 {
-    const LockState state = slot.record().state;
-    const bool isAtRest = m_nonLocks.isHeard() && (state == LockState::Held || state == LockState::NoTtl)
-        && !hasAgedWithoutTtl(slot.record(), now);
-    return now - slot.verifiedAt > (isAtRest ? KnownNonLocks::restOfLocks(m_tracker.store().size()) : round);
-}
-
-void LockVerifier::verifyVisible(SteadyTime now)
-{
-    for (const LockId id : m_visible) {
-        const LockStore::Slot* slot = m_tracker.store().find(id);
-        if (slot && m_tracker.owns(*slot) && isDue(*slot, visibleRound, now))
-            m_queue.request(slot->record().key, VerifyQueue::Priority::Visible, routineHints());
-    }
+    if (m_tracker.isReviewBehind())
+        return turnInterval;
+    if (m_nonLocks.isHeard())
+        return idleLiveTurnInterval;
+    const bool isIdle = m_tracker.store().slotCount() <= reviewedPerTurn && m_queue.backlog() == 0;
+    return isIdle ? idleTurnInterval : turnInterval;
 }
 
 void LockVerifier::setVisibleLocks(const std::vector<LockId>& ids)
 {
-    m_visible = ids;
+    m_knownLocks.setVisible(ids);
     m_waiters.setLocks(ids);
     m_tracker.setCloselyWatched(ids);
 }

@@ -3,11 +3,13 @@
 
 #include "watch/holderwatch.h"
 #include "watch/listening/verbpairs.h"
+#include "watch/load/feedpauses.h"
 #include "watch/load/readbatching.h"
 #include "watch/pollwatch.h"
 #include "watch/state/changetriage.h"
 #include "watch/state/droppedchanges.h"
 #include "watch/state/imprecisedeadlines.h"
+#include "watch/state/knownlockreads.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
 #include "watch/state/losscheck.h"
@@ -65,6 +67,7 @@ Q_SIGNALS:
     /// The key is on another node of the cluster, as `error` (MOVED, ASK) says.
     void elsewhere(const QByteArray& key, const lockscope::Error& error, const lockscope::ChangeHints& hints);
     void refused(const lockscope::Error& error); ///< some key or command is not permitted; we do without
+    void feedPauseChanged(bool isPaused); ///< the subscription is to be left unread, or read again
 
 private:
     void handleReading(const KeyReading& reading, const ChangeHints& hints);
@@ -86,22 +89,20 @@ private:
     void probe(QByteArrayView key);
     [[nodiscard]] KeyType likelyTypeOf(QByteArrayView key, const ChangeHints& hints);
     void handleTouch(const KeyEvent& event, bool heardAll);
-    void learnBatching(const KeyEvent& event);
+    void learnBatching(const KeyEvent& event, bool hasLockName);
+    [[nodiscard]] bool mayPauseFeed();
     void readChanged(QByteArrayView key, const ChangeHints& hints);
     void refineDeadlines(const KeyReading& reading);
     void armDeadlineTimer();
     void pokeDueLocks();
-    [[nodiscard]] ChangeHints routineHints() const;
     void verifyInTurn();
     [[nodiscard]] size_t waitingLocks() const;
-    void verifyVisible(SteadyTime now);
-    [[nodiscard]] bool isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const;
+    [[nodiscard]] Milliseconds nextTurnInterval() const;
 
     const Clock& m_clock;
     LockTracker& m_tracker;
     const bool m_follow;
     const bool m_isEager;
-    const bool m_batchesReads;
     const bool m_explicitMatch;
     const bool m_wantsAllFamilies;
     const size_t m_backlogLimit;
@@ -114,18 +115,17 @@ private:
     HolderWatch m_holders;
     PollWatch m_polls;
     RoutineReads m_routineReads;
+    KnownLockReads m_knownLocks;
     LossCheck m_lossCheck;
     QTimer m_deadlineTimer;
     QTimer m_turnTimer;
-    std::vector<LockId> m_visible;
     std::optional<SteadyTime> m_armedFor;
     ImpreciseDeadlines m_imprecise;
     ReadBatching m_batching;
+    FeedPauses m_pauses;
     VerbPairs m_verbPairs;
     bool m_isValkey = false;
     bool m_wasNonLock = false; ///< the key of the latest event had been read as no lock
-    SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
-    quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     struct MovedKey {
         ChangeHints hints;
         bool asking = false;

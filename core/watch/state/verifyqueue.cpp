@@ -89,8 +89,7 @@ quint32 VerifyQueue::newEntry(QByteArrayView key)
     return index;
 }
 
-void VerifyQueue::request(
-    QByteArrayView key, Priority priority, const ChangeHints& hints, bool asking, Milliseconds delay)
+void VerifyQueue::request(QByteArrayView key, Priority priority, const ChangeHints& hints, bool asking)
 {
     const auto known = m_index.constFind(HashedKey::borrow(key));
     const bool isNew = known == m_index.constEnd();
@@ -118,16 +117,13 @@ void VerifyQueue::request(
     if (isNew)
         entry.hints.routine = hints.routine;
     entry.hints.merge(hints);
-    if (!isNew && priority >= entry.priority) {
-        if (m_pumpTimer.isActive())
-            schedule(delay);
+    if (!isNew && priority >= entry.priority)
         return;
-    }
     entry.priority = priority;
-    enqueue(index, delay);
+    enqueue(index);
 }
 
-void VerifyQueue::enqueue(quint32 index, Milliseconds delay)
+void VerifyQueue::enqueue(quint32 index)
 {
     // A place left behind in a queue of lower priority is told by its ticket.
     Entry& entry = m_entries[index];
@@ -136,7 +132,7 @@ void VerifyQueue::enqueue(quint32 index, Milliseconds delay)
     places.push_back({ index, entry.ticket });
     if (places.size() > 2 * m_entries.size() + leastPlaces)
         dropStalePlaces(places);
-    schedule(delay);
+    schedule();
 }
 
 // While nothing can be sent, keys that come and go would fill a queue with places that nobody needs any more.
@@ -186,10 +182,10 @@ void VerifyQueue::forgetEntries()
     m_queues = {};
 }
 
-void VerifyQueue::schedule(Milliseconds delay)
+void VerifyQueue::schedule()
 {
-    if (!m_pumpTimer.isActive() || delay < m_pumpTimer.intervalAsDuration())
-        m_pumpTimer.start(delay);
+    if (!m_pumpTimer.isActive())
+        m_pumpTimer.start(0);
 }
 
 bool VerifyQueue::takeNext(Priority priority, quint32& index)

@@ -83,9 +83,7 @@ public:
     [[nodiscard]] const ServerClock& serverClock() const { return m_serverClock; }
 
     /// `asking`: each command goes behind ASKING, for the key's slot is only being imported.
-    /// `delay`: how long the read may wait for others, to share their round trip.
-    void request(
-        QByteArrayView key, Priority priority, const ChangeHints& hints, bool asking = false, Milliseconds delay = {});
+    void request(QByteArrayView key, Priority priority, const ChangeHints& hints, bool asking = false);
     /// A final event of this key arrived: what is queued is dropped, what is in flight will be ignored.
     void cancel(QByteArrayView key);
     /// Forgets everything; answers still to come are ignored.
@@ -133,11 +131,11 @@ private:
     };
 
     [[nodiscard]] quint32 newEntry(QByteArrayView key);
-    void enqueue(quint32 index, Milliseconds delay = {});
+    void enqueue(quint32 index);
     void dropStalePlaces(std::deque<Place>& places) const;
     void giveRoomBack();
     void forgetEntries();
-    void schedule(Milliseconds delay = {});
+    void schedule();
     void pump();
     [[nodiscard]] bool takeNext(Priority priority, quint32& index);
     /// Sends at most `most` keys of this priority; returns how many.

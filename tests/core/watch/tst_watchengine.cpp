@@ -51,6 +51,7 @@ private Q_SLOTS:
     void eventsNotKept();
     void signalsOnceUntilTaken();
     void idleWatchReportsTheEventRate();
+    void batchedReadsSeeEveryHolder_data();
     void batchedReadsSeeEveryHolder();
 };
 
@@ -541,25 +542,44 @@ void TestWatchEngine::idleWatchReportsTheEventRate()
     QTRY_COMPARE_WITH_TIMEOUT(rate, 0.0, patience);
 }
 
+void TestWatchEngine::batchedReadsSeeEveryHolder_data()
+{
+    QTest::addColumn<QByteArray>("notifications");
+    QTest::newRow("notifications") << QByteArray("KA");
+    QTest::newRow("tracking") << QByteArray();
+}
+
 void TestWatchEngine::batchedReadsSeeEveryHolder()
 {
+    QFETCH(QByteArray, notifications);
+    constexpr int rounds = 4;
+    constexpr int locksPerRound = 3 * ReadBatching::leastRate;
     WatchFixture fixture;
-    fixture.run({ "CONFIG", "SET", "notify-keyspace-events", "KA" });
-    WatchOptions options = WatchFixture::allKeys();
-    options.batchesChanges = true;
-    fixture.watch(options);
-    QTRY_VERIFY(fixture.isWhole());
-    // The first holds teach the watch that this group's holds are long.
-    for (int hold = 0; hold < 10; ++hold) {
-        const QByteArray key = "lock:job:" + QByteArray::number(hold);
-        fixture.run({ "SET", key, "holder-" + key, "PX", "600000" });
-        QTRY_VERIFY(
-            fixture.lock(key) && fixture.lock(key)->surelyHeldFor(steadyNow()) > ReadBatching::shortestBatchedHold);
-        QCOMPARE(fixture.lock(key)->token, "holder-" + key);
-        fixture.run({ "DEL", key });
-        QTRY_VERIFY(!fixture.lock(key));
-        QCOMPARE(fixture.mirror().kindsOf(key), (QList { LockEventKind::Acquired, LockEventKind::Released }));
+    fixture.run({ "CONFIG", "SET", "notify-keyspace-events", notifications });
+    fixture.watch();
+    QVERIFY(fixture.settle());
+
+    // The first round teaches the watch that this group's holds are long.
+    const auto keyOf = [](int hold) -> QByteArray { return "lock:job:" + QByteArray::number(hold); };
+    for (int first = 0; first < rounds * locksPerRound; first += locksPerRound) {
+        const int end = first + locksPerRound;
+        for (int hold = first; hold < end; ++hold) {
+            fixture.run({ "SET", keyOf(hold), "holder-" + keyOf(hold), "PX", "600000" });
+            QCoreApplication::processEvents();
+        }
+        QVERIFY(fixture.settle());
+        QTRY_VERIFY(fixture.lock(keyOf(end - 1))->surelyHeldFor(steadyNow()) > 2 * ReadBatching::shortestBatchedHold);
+        for (int hold = first; hold < end; ++hold) {
+            QCOMPARE(fixture.lock(keyOf(hold))->token, "holder-" + keyOf(hold));
+            fixture.run({ "DEL", keyOf(hold) });
+            QCoreApplication::processEvents();
+        }
     }
+
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.mirror().size(), 0);
+    for (int hold = 0; hold < rounds * locksPerRound; ++hold)
+        QCOMPARE(fixture.mirror().kindsOf(keyOf(hold)), (QList { LockEventKind::Acquired, LockEventKind::Released }));
 }
 
 QTEST_GUILESS_MAIN(TestWatchEngine)

@@ -14,6 +14,8 @@ class SubscriberTest : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void messagesArrive();
+    void aPauseLeavesMessagesUnread_data();
+    void aPauseLeavesMessagesUnread();
     void trackingNamesTheKeysThatChange();
     void trackingComesBackAfterItsLinkWasKilled();
     void forbiddenTrackingIsReported();
@@ -72,6 +74,41 @@ void SubscriberTest::messagesArrive()
     const QList<QByteArray> expected { "__keyspace@0__:lock:*|__keyspace@0__:lock:a|set",
         "__keyspace@0__:lock:*|__keyspace@0__:lock:a|expire", "|news|", QByteArray("p?|p1|\0\r\n", 9) };
     QTRY_COMPARE(seen, expected);
+}
+
+void SubscriberTest::aPauseLeavesMessagesUnread_data()
+{
+    QTest::addColumn<bool>("isTcp");
+    QTest::newRow("TCP") << true;
+    QTest::newRow("Unix socket") << false;
+}
+
+void SubscriberTest::aPauseLeavesMessagesUnread()
+{
+    QFETCH(bool, isTcp);
+    const Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start({ .tcp = true });
+    VERIFY_RESULT(server);
+    const ConnectionSpec spec = isTcp ? (*server)->tcpSpec() : (*server)->spec();
+    int paused = 0;
+    int other = 0;
+    Subscriber pausing(spec, openGate());
+    Subscriber reading(spec, openGate());
+    pausing.setMessageHandler([&paused](const PubSubMessage& /*message*/) { ++paused; });
+    reading.setMessageHandler([&other](const PubSubMessage& /*message*/) { ++other; });
+    pausing.open({}, { "news" });
+    reading.open({}, { "news" });
+    QTRY_VERIFY(pausing.isSubscribed() && reading.isSubscribed());
+
+    pausing.setPaused(true);
+    BlockingClient client((*server)->socketPath());
+    for (int message = 1; message <= 3; ++message) {
+        client.run({ "PUBLISH", "news", "" });
+        QTRY_COMPARE(other, message);
+    }
+    QCOMPARE(paused, 0);
+
+    pausing.setPaused(false);
+    QTRY_COMPARE(paused, 3);
 }
 
 namespace {

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void shortageEndsWithAMarginAndAfterAWait();
     void relapsesLengthenTheWait();
     void rateContinuesWithoutASubscription();
+    void longKeysKeepTheirCostWithoutASubscription();
     void oneLargeKeyIsNotExtrapolated();
     void estimatesTheEvictableMemory_data();
     void estimatesTheEvictableMemory();
@@ -172,6 +173,21 @@ void SubscriberRoomTest::relapsesLengthenTheWait()
     QCOMPARE(shortages, 3);
 }
 
+void SubscriberRoomTest::longKeysKeepTheirCostWithoutASubscription()
+{
+    constexpr qint64 changesPerSecond = 200;
+    constexpr qint64 bytesPerChange = 4200;
+    const SteadyTime start = steadyNow();
+    MessageRate rate;
+    for (int second = 0; second < 40; ++second) {
+        const qint64 changes = second * changesPerSecond;
+        const ReceivedMessages received { quint64(changes * bytesPerChange), quint64(2 * changes) };
+        rate.takeChanges(changes, start + 1s * second);
+        rate.takeReceived(second < 20 ? std::optional(received) : std::nullopt, start + 1s * second);
+    }
+    QCOMPARE(rate.bytesPerSecond(), double(changesPerSecond * bytesPerChange));
+}
+
 void SubscriberRoomTest::rateContinuesWithoutASubscription()
 {
     const SteadyTime start = steadyNow();
@@ -183,7 +199,8 @@ void SubscriberRoomTest::rateContinuesWithoutASubscription()
         for (int i = 0; i < seconds; ++i, ++second) {
             changes += changesPerSecond;
             rate.takeChanges(changes, start + 1s * second);
-            rate.takeReceived(isSubscribed ? std::optional<quint64>(300 * changes) : std::nullopt, start + 1s * second);
+            const ReceivedMessages received { quint64(300 * changes), quint64(changes) };
+            rate.takeReceived(isSubscribed ? std::optional(received) : std::nullopt, start + 1s * second);
         }
     };
 

@@ -4,7 +4,6 @@
 #include "support/steppedclock.h"
 #include "support/testsupport.h"
 #include "watch/load/deltainterval.h"
-#include "watch/load/readbatching.h"
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -25,7 +24,6 @@ private Q_SLOTS:
     void aCeilingStays();
     void noMoreIsUnderWayThanACalmWayHolds();
     void liftedAndUnlimited();
-    void onlyGroupsWithLongHoldsAreReadInBatches();
     void deltasArePacedOnlyAtModerateRates();
 
 private:
@@ -210,21 +208,6 @@ void TestLoadBudget::liftedAndUnlimited()
     m_clock.advance(10ms);
     QVERIFY(budget.available() <= 100);
     QCOMPARE(budget.keysPerSecond(), 2000.0);
-}
-
-void TestLoadBudget::onlyGroupsWithLongHoldsAreReadInBatches()
-{
-    ReadBatching batching;
-    QCOMPARE(batching.delayOf("lock:order:1"), 0ms);
-    for (int hold = 0; hold < 100; ++hold) {
-        batching.noteChange("lock:order:1", 500ms);
-        batching.noteChange("lock:cart:1", hold == 10 ? 5ms : 500ms);
-    }
-    QCOMPARE(batching.delayOf("lock:order:2"), ReadBatching::delay);
-    QCOMPARE(batching.delayOf("lock:cart:2"), 0ms);
-    QCOMPARE(batching.delayOf("lock:new"), 0ms);
-    batching.noteChange("lock:order:3", 50ms);
-    QCOMPARE(batching.delayOf("lock:order:2"), 0ms);
 }
 
 void TestLoadBudget::deltasArePacedOnlyAtModerateRates()
