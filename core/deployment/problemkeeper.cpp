@@ -157,6 +157,8 @@ Milliseconds ProblemKeeper::Worker::viewInterval()
 void ProblemKeeper::Worker::update(const EvidenceMoment& now, bool isRequested)
 {
     const bool isViewDue = m_isViewed && m_hasDelta && (isRequested || now.steady >= m_nextView);
+    if (isRequested)
+        m_problems.expireGroups();
     m_problems.update(now, isViewDue);
 
     View view;

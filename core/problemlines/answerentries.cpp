@@ -253,10 +253,17 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
     };
     for (const TracedCause& traced : reading.causes.all())
         newsOf(traced.place(), traced.group.topKey.key, traced.group.keyCount > 1).traced = &traced;
-    for (const GroupTrend& trend : reading.groups)
-        newsOf(trend.place, trend.firstKey, trend.hasOtherKeys).trend = &trend;
-    for (const ActivityRow& row : reading.activity.rows)
-        newsOf(row.group.place, row.group.firstKey, row.group.hasOtherKeys).row = &row;
+    // Most groups of a large deployment have nothing to say.
+    const bool hasTraces = !all.empty();
+    for (const GroupTrend& trend : reading.groups) {
+        const bool hasNews = trend.acquisitions > 0 || trend.waiting.sustainedFromMs != 0 || trend.slow.isOngoing();
+        if (hasNews || (hasTraces && indexes.contains(trend.place)))
+            newsOf(trend.place, trend.firstKey, trend.hasOtherKeys).trend = &trend;
+    }
+    for (const ActivityRow& row : reading.activity.rows) {
+        if (row.isActive() || row.slowdown || indexes.contains(row.group.place))
+            newsOf(row.group.place, row.group.firstKey, row.group.hasOtherKeys).row = &row;
+    }
     for (const OutlineRow& row : reading.outline.rows()) {
         if (!indexes.contains(row.place))
             continue;

@@ -2,7 +2,6 @@
 #include "problems/watchedproblems.h"
 
 #include "assessment/results/commonstop.h"
-#include "assessment/results/reportgroups.h"
 #include "assessment/thresholds.h"
 #include "problems/observationperiod.h"
 #include "problems/problemtally.h"
@@ -37,13 +36,13 @@ bool isSinglePastExpiry(const Problem& problem, const LockAccount& account)
 }
 
 void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
-    const HeldGroups::Sample& held, const TraceReport* trace)
+    ReportGroupCache& groups, const TraceReport* trace)
 {
     // A remark that is not listed must not remain as a lead, whose text would be that remark.
     std::erase_if(report.problems, [](const Problem& problem) {
         return problem.severity == TraceSeverity::Info && problem.hasEnded() && !isListedAfterItsEnd(problem);
     });
-    addGroupsToReport(report, finder, held.oldest, trace, held.counts);
+    groups.addTo(report, finder, trace);
     memory.markStoppedGroups(report, finder.account());
     joinStoppedGroups(report, finder.account());
 }
@@ -112,8 +111,8 @@ void WatchedProblems::take(const LockDelta& delta)
     if (m_store)
         m_store->take(delta, m_log);
     m_log.take(delta);
-    if (m_held)
-        m_held->take(delta);
+    if (m_groups)
+        m_groups->take(delta);
 
     const auto endsStuckHold = [this](const LockEvent& event) {
         return holdEndOf(event) && m_stuckKeys.contains({ event.database, event.key });
@@ -136,14 +135,20 @@ void WatchedProblems::remember(const Recollection& memory, std::vector<Problem> 
     m_log.remember(m_recalled.take(memory, account(), m_log.now().wallMs), std::move(problems));
 }
 
+void WatchedProblems::expireGroups()
+{
+    if (m_groups)
+        m_groups->expire();
+}
+
 void WatchedProblems::update(const EvidenceMoment& now, bool withGroups)
 {
     followClock(now);
     if (m_trace)
         m_log.endHoldsOf(*m_trace);
     m_report = m_log.find(trace(), now);
-    if (withGroups && m_held)
-        addWatchedGroups(m_report, m_log.finder(), m_recalled, m_held->sample(), trace());
+    if (withGroups && m_groups)
+        addWatchedGroups(m_report, m_log.finder(), m_recalled, *m_groups, trace());
     m_isChanged = m_log.enter(m_report) || m_isChanged;
     m_stuckKeys = stuckKeysOf(m_report);
     m_isOutdated = false;
@@ -170,8 +175,8 @@ ProblemReport WatchedProblems::view() const
             && (problem.resolution != Resolution::Declared || problem.remembered->origin == ServerOrigin::OtherServer);
     });
 
-    if (m_trace && m_held)
-        addYoungLocksWithoutTtl(result, m_held->sample().oldest);
+    if (m_trace && m_groups)
+        addYoungLocksWithoutTtl(result, m_groups->held().sample().oldest);
 
     for (Problem& problem : std::exchange(result.problems, {})) {
         if (isSinglePastExpiry(problem, account())) {

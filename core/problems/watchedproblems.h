@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/results/heldgroups.h"
+#include "assessment/results/reportgroupcache.h"
 #include "problems/incidentwriter.h"
 #include "problems/watchmemory.h"
 
@@ -55,11 +55,13 @@ public:
     [[nodiscard]] bool isStoreBehind() const { return m_store && m_store->isBehind(); }
 
     /// From now on, keeps what update() needs for the lock groups. It knows only the locks of later deltas.
-    void followGroups() { m_held.emplace(); }
+    void followGroups() { m_groups.emplace(); }
+    /// The next update() computes the results of the groups, even if ReportGroupCache would keep them.
+    void expireGroups();
 
 private:
     ProblemLog m_log;
-    std::optional<HeldGroups> m_held;
+    std::optional<ReportGroupCache> m_groups;
     WatchMemory m_recalled;
     std::optional<TraceReport> m_trace;
     std::unique_ptr<IncidentWriter> m_store; // may be null

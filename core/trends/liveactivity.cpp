@@ -150,22 +150,36 @@ void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)
     }
 }
 
+void LiveActivity::flushGroup(const LockPlace& place, Group& group, GroupActivities& activities, qint64 nowMs)
+{
+    GroupSums& sums = group.activity.sums;
+    sums.heldMs += group.holders * nowMs;
+    countHeldKeys(group, nowMs);
+    countDeferredKeys(group, nowMs);
+    const bool hasRoom = activities.size() < 2 * LockAccount::mostGroups || activities.contains(place);
+    activities[hasRoom ? place : LockPlace()].add(group.activity);
+
+    sums = {};
+    sums.heldMs = -group.holders * nowMs;
+    group.activity.waiting = -1;
+}
+
 void LiveActivity::flushInto(GroupActivities& activities, SteadyTime now)
 {
+    // The shortest period must have every bar of a group that it shows.
+    const qint64 activeMs = activityBarCount * activityBarMs(ActivityPeriod::TwoMinutes);
     const qint64 nowMs = m_holds.timeOf(now);
-    for (auto& [place, group] : m_groups) {
-        GroupSums& sums = group.activity.sums;
-        sums.heldMs += group.holders * nowMs;
-        countHeldKeys(group, nowMs);
-        countDeferredKeys(group, nowMs);
-        const bool hasRoom = activities.size() < 2 * LockAccount::mostGroups || activities.contains(place);
-        activities[hasRoom ? place : LockPlace()].add(group.activity);
+    m_turns.beginRound(now);
+    for (auto entry = m_groups.begin(); entry != m_groups.end();) {
+        auto& [place, group] = *entry;
+        if (group.activity.sums.hasEvents() || group.activity.waiting >= 0)
+            group.activeUntilMs = nowMs + activeMs;
 
-        sums = {};
-        sums.heldMs = -group.holders * nowMs;
-        group.activity.waiting = -1;
+        const bool isEmpty = group.holders == 0;
+        if (isEmpty || nowMs < group.activeUntilMs || m_turns.takeTurn())
+            flushGroup(place, group, activities, nowMs);
+        entry = isEmpty ? m_groups.erase(entry) : std::next(entry);
     }
-    std::erase_if(m_groups, [](const auto& entry) { return entry.second.holders == 0; });
 }
 
 } // namespace lockscope

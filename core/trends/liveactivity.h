@@ -3,6 +3,7 @@
 
 #include "recording/liveholds.h"
 #include "trends/activitylog.h"
+#include "trends/restingturns.h"
 
 #include <limits>
 #include <map>
@@ -16,7 +17,8 @@ class LiveActivity {
 public:
     /// Takes every delta of one watch, in order. `now` is when the delta was made.
     void take(const LockDelta& delta, const EvidenceMoment& now);
-    /// Adds to `activities` what has happened since the previous call, including the time of the current holds.
+    /// Adds to `activities` what has happened since the previous call, including the time of the current holds. Groups
+    /// in which nothing has happened for two minutes take turns if there are many, and then report more time at once.
     void flushInto(GroupActivities& activities, SteadyTime now);
 
 private:
@@ -29,6 +31,7 @@ private:
         qint64 deferred = 0; ///< of `holders`; see LiveHolds::Deferrer
         qint64 deferredUntilMs = 0; ///< GroupSums::keys includes them up to then
         qint64 skippedAtMs = 0; ///< the latest flush that could not count all of its held keys
+        qint64 activeUntilMs = 0; ///< until then, every flush reports it
         quint32 oldest = noKey; ///< the ends of the list of its held keys
         quint32 newest = noKey;
     };
@@ -50,12 +53,14 @@ private:
     void addEnding(const HoldChange& change);
     void unlink(const HeldKey& key);
     void countHeldKeys(Group& group, qint64 nowMs);
+    void flushGroup(const LockPlace& place, Group& group, GroupActivities& activities, qint64 nowMs);
 
     LiveHolds m_holds;
     std::map<LockPlace, Group> m_groups; // a map keeps the addresses of its values
     std::vector<qint64> m_startsMs; // by HoldChange::number
     std::vector<HeldKey> m_keys; // by HeldInterval::lock
     std::vector<Group*> m_deferredIn; // by slot; null unless its lock is deferred
+    RestingTurns m_turns;
 };
 
 } // namespace lockscope

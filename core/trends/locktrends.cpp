@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/locktrends.h"
 
+#include "families/familyregistry.h"
 #include "families/lockrole.h"
-
-#include <QSet>
 
 #include <tuple>
 
@@ -15,6 +14,8 @@ namespace {
 constexpr qint64 longestSampleGap = 5;
 /// The keys of a problem have one cause, so a few of them find its groups.
 constexpr qsizetype mostGroupedProblemKeys = 50;
+/// By then, the spells of slow holds and of waiting have ended.
+constexpr qint64 quietBeforeRestMs = 600'000;
 
 /// The report lags behind a role that has just been declared or observed.
 bool isOutdatedByRole(const Problem& problem, LockRole role, SteadyTime now)
@@ -63,10 +64,59 @@ void addRhythmSeconds(ActivityRhythm& rhythm, qint64 acquisitions, qint64 second
 
 } // namespace
 
-QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& reading) const
+QSet<LockPlace> LockTrends::chooseResting(const TrendReading& reading)
+{
+    const Circumstances circumstances { m_isObserved, m_isCounting, reading.isPolling, &FamilyRegistry::instance() };
+    if (std::exchange(m_circumstances, circumstances) != circumstances) {
+        m_latestNewsMs = m_endMs;
+        return {};
+    }
+
+    QSet<LockPlace> mentioned;
+    bool hasEvents = false;
+    for (auto activity = m_unsampled.cbegin(); activity != m_unsampled.cend(); ++activity) {
+        mentioned.insert(currentPlaceOf(activity.key(), activity->firstKey));
+        hasEvents = hasEvents || activity->sums.hasEvents();
+    }
+    for (const Problem& problem : reading.report.problems) {
+        for (const QByteArray& key : problem.keys.mid(0, mostGroupedProblemKeys))
+            mentioned.insert({ problem.database, groupPatternOf(key) });
+    }
+    const bool mayLackRoom = hasEvents && std::ssize(m_groups) + m_unsampled.size() > LockAccount::mostGroups;
+
+    QSet<LockPlace> resting;
+    resting.reserve(std::ssize(m_groups));
+    m_turns.beginRound(reading.now);
+    for (const GroupTrend& group : m_groups) {
+        const auto holds = reading.holds.constFind(group.place);
+        const qint64 held = holds == reading.holds.cend() ? 0 : holds->held;
+        const bool hasWaiters = holds != reading.holds.cend() && holds->waiters > 0;
+        const bool isChanged = held != group.loggedHeld || hasWaiters || mentioned.contains(group.place);
+        const bool isEventful = m_endMs < group.activeUntilMs || group.problem || group.slow.isOngoing();
+        const bool mayMakeRoom = mayLackRoom && held == 0 && group.acquisitions <= 1;
+        if (!isChanged && !isEventful && !mayMakeRoom && !group.place.second.isEmpty() && !m_turns.takeTurn())
+            resting.insert(group.place);
+    }
+    return resting;
+}
+
+/// The rest of a sample can wait until the group wakes.
+void LockTrends::rest(GroupTrend& group, const TrendReading& reading, qint64 seconds) const
+{
+    group.holds = reading.holds.value(group.place);
+    group.restedSeconds += seconds;
+    group.unchangedMs = m_isObserved && group.holds.held > 0 ? group.unchangedMs + seconds * 1000 : 0;
+    if (m_isCounting && !group.isOnlyLockHeld())
+        addRhythmSeconds(group.rhythm, 0, seconds, reading.wallMs);
+}
+
+QHash<LockPlace, LockTrends::Current> LockTrends::read(
+    const TrendReading& reading, const QSet<LockPlace>& resting) const
 {
     QHash<LockPlace, Current> current;
     for (const GroupTrend& known : m_groups) {
+        if (resting.contains(known.place))
+            continue;
         GroupTrend& group = current[currentPlaceOf(known.place, known.firstKey)].group;
         addKeyToTrend(group, known.firstKey, known.family);
         group.hasOtherKeys = group.hasOtherKeys || known.hasOtherKeys;
@@ -83,6 +133,8 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
     }
 
     for (auto holds = reading.holds.cbegin(); holds != reading.holds.cend(); ++holds) {
+        if (resting.contains(holds.key()))
+            continue;
         GroupTrend& group = current[holds.key()].group;
         addKeyToTrend(group, holds->firstKey, holds->family);
         group.hasOtherKeys = group.hasOtherKeys || holds->held > 1;
@@ -119,10 +171,11 @@ void LockTrends::removeGroup(const LockPlace& place, const LockPlace& heir)
     m_pasts.remove(place);
 }
 
-/// Afterwards, `current` has exactly the places of m_groups.
-void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
+/// Afterwards, `current` has exactly the places of m_groups that are not resting.
+void LockTrends::placeGroups(QHash<LockPlace, Current>& current, const QSet<LockPlace>& resting)
 {
-    const auto surplus = [&current] { return current.size() - current.count(LockPlace()) - LockAccount::mostGroups; };
+    const qsizetype room = LockAccount::mostGroups - resting.size();
+    const auto surplus = [&current, room] { return current.size() - current.count(LockPlace()) - room; };
     const auto moveToOthers = [&current](const LockPlace& place) {
         const GroupSums sums = current.take(place).sums;
         Current& others = current[LockPlace()];
@@ -132,6 +185,8 @@ void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
 
     QSet<LockPlace> placed;
     std::erase_if(m_groups, [&](const GroupTrend& group) {
+        if (resting.contains(group.place))
+            return false;
         const auto now = current.constFind(group.place);
         const bool isRegrouped = now == current.cend();
         const bool makesRoom = !isRegrouped && surplus() > 0 && !group.place.second.isEmpty()
@@ -181,12 +236,20 @@ void LockTrends::sample(const TrendReading& reading)
         m_isCounting, m_isObserved && (reading.health == Health::Live || reading.health == Health::Partial));
     const qint64 countedSeconds = m_isCounting ? elapsed : 0;
 
-    QHash<LockPlace, Current> current = read(reading);
+    const QSet<LockPlace> resting = chooseResting(reading);
+    QHash<LockPlace, Current> current = read(reading, resting);
     m_unsampled.clear();
-    placeGroups(current);
+    placeGroups(current, resting);
     qint64 acquisitions = 0;
     qint64 certainAcquisitions = 0;
     for (GroupTrend& group : m_groups) {
+        if (resting.contains(group.place)) {
+            rest(group, reading, elapsed);
+            continue;
+        }
+        if (m_areHoldsTimed && group.restedSeconds > 0)
+            m_pasts[group.place].finder.add({}, m_endMs - elapsed * 1000, group.restedSeconds * 1000);
+
         Current& now = current[group.place];
         now.earlierUnchangedMs = group.unchangedMs;
         GroupTrend next = now.group;
@@ -203,6 +266,10 @@ void LockTrends::sample(const TrendReading& reading)
         next.waiting = continuedWaiting(group, now, elapsed);
         if (next.role == LockRole::Mutex && !reading.isPolling)
             next.slow = group.slow;
+        const bool hasNews = now.sums.hasEvents() || now.waiting > 0 || next.holds.waiters > 0;
+        next.activeUntilMs = hasNews ? m_endMs + quietBeforeRestMs : group.activeUntilMs;
+        next.loggedHeld = next.holds.held;
+        m_latestNewsMs = hasNews ? m_endMs : m_latestNewsMs;
         certainAcquisitions += next.hasPossibleLocks ? 0 : now.sums.acquisitions;
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
@@ -249,6 +316,9 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
     }
 
     for (GroupTrend& trend : m_groups) {
+        if (trend.restedSeconds > 0)
+            continue;
+
         const GroupSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : GroupSums();
         auto& [finder, longHolds] = m_pasts[trend.place];
         if (m_areHoldsTimed)

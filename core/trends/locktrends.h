@@ -5,11 +5,16 @@
 #include "trends/activitylog.h"
 #include "trends/activityrhythm.h"
 #include "trends/groupcensus.h"
+#include "trends/restingturns.h"
 #include "trends/slowspell.h"
+
+#include <QSet>
 
 #include <deque>
 
 namespace lockscope {
+
+class FamilyRegistry;
 
 /// One lock group of the monitor.
 struct GroupTrend {
@@ -29,6 +34,9 @@ struct GroupTrend {
     WaitingSpell waiting {};
     SlowSpell slow {}; ///< only of a mutex
     qint64 unchangedMs = 0; ///< for which a lock has been held while no hold began or ended
+    qint64 activeUntilMs = 0; ///< wall clock; until then, the group does not rest
+    qint64 restedSeconds = 0; ///< since it was last sampled in full
+    qint64 loggedHeld = 0; ///< GroupHolds::held at that sample
 
     /// Nobody can acquire a lock of the group then, so the group is not quiet.
     [[nodiscard]] bool isOnlyLockHeld() const { return !hasOtherKeys && holds.held > 0; }
@@ -62,7 +70,8 @@ struct TrendReading {
 };
 
 /// The recent past of a deployment and of its lock groups. It gets sums, and handles no lock or event itself.
-/// No I/O and no clock; one thread.
+/// A group in which nothing has happened for ten minutes rests, and costs almost nothing until it changes or has its
+/// turn. No I/O and no clock; one thread.
 class LockTrends {
 public:
     static constexpr qsizetype mostSeconds = 900;
@@ -95,6 +104,8 @@ public:
     [[nodiscard]] const ActivityLog& log(ActivityPeriod period) const { return m_logs[size_t(period)]; }
     /// The wall time at which the logs begin; 0 until the first scan is complete.
     [[nodiscard]] qint64 countedSinceMs() const { return m_countedSinceMs; }
+    /// The wall time of the latest sample with an acquisition, an ending, a waiter or a change of the watch's state.
+    [[nodiscard]] qint64 latestNewsMs() const { return m_latestNewsMs; }
 
 private:
     struct Current {
@@ -105,8 +116,19 @@ private:
 
         [[nodiscard]] bool isStillHeld() const { return group.holds.held > 0 && !sums.hasEvents(); }
     };
-    [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
-    void placeGroups(QHash<LockPlace, Current>& current);
+    /// What applies to all groups. No group rests in a sample that changes it.
+    struct Circumstances {
+        bool isObserved = false;
+        bool isCounting = false;
+        bool isPolling = false;
+        const FamilyRegistry* registry = nullptr; ///< only compared
+
+        bool operator==(const Circumstances&) const = default;
+    };
+    [[nodiscard]] QSet<LockPlace> chooseResting(const TrendReading& reading);
+    void rest(GroupTrend& group, const TrendReading& reading, qint64 seconds) const;
+    [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading, const QSet<LockPlace>& resting) const;
+    void placeGroups(QHash<LockPlace, Current>& current, const QSet<LockPlace>& resting);
     void removeGroup(const LockPlace& place, const LockPlace& heir);
     void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
     [[nodiscard]] WaitingSpell continuedWaiting(const GroupTrend& before, const Current& now, qint64 seconds) const;
@@ -115,6 +137,8 @@ private:
     GroupActivities m_unsampled; // of readings that came too early for a sample
     QHash<LockPlace, HoldPast> m_pasts;
     ActivityRhythm m_rhythm; // of all groups
+    Circumstances m_circumstances;
+    RestingTurns m_turns;
     std::deque<DeploymentSecond> m_totals;
     std::optional<SteadyTime> m_sampledUntil;
     qint64 m_endMs = 0;
@@ -122,6 +146,7 @@ private:
         ActivityLog(ActivityPeriod::QuarterHour), ActivityLog(ActivityPeriod::TwoHours),
         ActivityLog(ActivityPeriod::Day) };
     qint64 m_countedSinceMs = 0;
+    qint64 m_latestNewsMs = 0;
     bool m_missesHolds = false;
     bool m_isObserved = false;
     bool m_isCounting = false;

@@ -32,7 +32,13 @@ foreach(source IN LISTS bench_sources)
     endif()
 endforeach()
 
-# This benchmark is a script, which needs only the path of the CLI.
+# These benchmarks are scripts, which need only the paths of the programs.
+if(LOCKSCOPE_GUI)
+    file(GENERATE OUTPUT bench_idle
+        CONTENT "#!/bin/sh\nexec python3 -B '${CMAKE_CURRENT_SOURCE_DIR}/bench_idle.py' '$<TARGET_FILE:lockscope>' '$<TARGET_FILE:lockscope-cli>'\n"
+        FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+    add_dependencies(benchmarks lockscope)
+endif()
 file(GENERATE OUTPUT bench_record
     CONTENT "#!/bin/sh\nexec python3 -B '${CMAKE_CURRENT_SOURCE_DIR}/bench_record.py' '$<TARGET_FILE:lockscope-cli>'\n"
     FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)

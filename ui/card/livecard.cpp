@@ -13,6 +13,9 @@ namespace {
 constexpr qsizetype mostLocksOfSmallCard = 20;
 constexpr Milliseconds smallCardTick { 250 };
 constexpr Milliseconds largeCardTick { 1000 };
+constexpr Milliseconds longestCardTick { 10'000 };
+/// Without a change of its locks, a large card is made again after this multiple of the time that it took.
+constexpr int restAfterLargeCard = 200;
 /// The release dialog splits a release into batches by itself, so a step needs no sequels.
 constexpr int unlimitedCardBatch = 1'000'000;
 
@@ -26,15 +29,19 @@ LiveCard::LiveCard(const Session& session, CardView* view)
     , m_worker(
           this,
           [](Job& job) {
+              const SteadyTime start = steadyNow();
               job.context.report = &job.report;
               job.card = job.source.make(job.context);
+              job.took = steadyNow() - start;
           },
-          [this](const Job& job) { showCard(job.card, job.source.target); })
+          [this](const Job& job) { showMade(job); })
 {
     view->installEventFilter(this);
     m_tick.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, [this] {
-        if (m_view.isVisible())
+        if (m_view.isVisible() && m_view.window()->isMinimized())
+            m_tick.start(largeCardTick);
+        else if (m_view.isVisible())
             refresh();
     });
     connect(&m_facts, &KeyFacts::wasRead, this, &LiveCard::refresh);
@@ -64,6 +71,13 @@ void LiveCard::follow(CardSource source)
 }
 
 bool LiveCard::isLarge() const { return m_source.target.locks.size() > mostLocksOfSmallCard; }
+
+void LiveCard::showMade(const Job& job)
+{
+    showCard(job.card, job.source.target);
+    const auto rest = std::chrono::duration_cast<Milliseconds>(job.took * restAfterLargeCard);
+    m_tick.start(std::clamp(rest, largeCardTick, longestCardTick));
+}
 
 void LiveCard::showCard(const LockCard& card, const LockSubject& target)
 {

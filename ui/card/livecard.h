@@ -43,11 +43,13 @@ private:
         CardContext context;
         ProblemReport report;
         LockCard card {};
+        SteadyTime::duration took {};
     };
 
     [[nodiscard]] bool isLarge() const;
     [[nodiscard]] CardContext contextFor(Disclosure wanted);
     void refresh();
+    void showMade(const Job& job);
     void showCard(const LockCard& card, const LockSubject& target);
 
     const Session& m_session;

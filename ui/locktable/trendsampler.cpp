@@ -11,6 +11,8 @@ namespace lockscope {
 namespace {
 
 constexpr std::chrono::seconds droppedEventsMatter { 10 };
+/// While no lock changes, the rest after a census is this many times as long.
+constexpr int restOfUnchangedCensus = 30;
 
 } // namespace
 
@@ -34,6 +36,13 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     });
 }
 
+void TrendSampler::take(const LockDelta& delta)
+{
+    m_changes.take(delta);
+    if (delta.eventsDropped > 0)
+        m_droppedAt = steadyNow();
+}
+
 bool TrendSampler::isRateExact() const
 {
     return m_session.status().listening != ListenMode::Polling
@@ -45,6 +54,7 @@ void TrendSampler::restart()
     ++m_generation;
     m_trends = {};
     m_holds.clear();
+    m_changes = {};
     m_nextCensus = {};
     m_watchedSinceMs = 0;
     if (m_session.deployment())
@@ -78,8 +88,9 @@ void TrendSampler::countHolds()
         m_holds = census.groups;
         return;
     }
-    if (start < m_nextCensus)
+    if (start < (m_changes.hasAny() ? m_nextCensus : m_nextUnchangedCensus))
         return;
+    m_changes.clear();
     m_isCounting = true;
     runInPool<GroupCensus>(
         this, census, &countGroupHolds, [this, generation = m_generation](const GroupCensus& counted) {
@@ -88,6 +99,7 @@ void TrendSampler::countHolds()
                 return;
             m_holds = counted.groups;
             m_nextCensus = counted.nextDue(steadyNow());
+            m_nextUnchangedCensus = counted.now + (m_nextCensus - counted.now) * restOfUnchangedCensus;
             if (m_trends.totals().empty())
                 sample();
         });

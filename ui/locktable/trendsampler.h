@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/heldchanges.h"
 #include "trends/locktrends.h"
 
 #include <QObject>
@@ -11,7 +12,8 @@ namespace lockscope {
 class LockTableModel;
 class Session;
 
-/// Feeds a tab's LockTrends once a second. It counts the holds in a worker, less often if there are many. GUI thread.
+/// Feeds a tab's LockTrends once a second. It counts the holds in a worker, less often if there are many or if
+/// none has changed. GUI thread.
 class TrendSampler final : public QObject {
     Q_OBJECT
 public:
@@ -22,8 +24,9 @@ public:
     [[nodiscard]] LockTrends& trends() { return m_trends; }
     /// Updates the holds of the groups at once, if there are few locks.
     void recount();
-    /// The watch has dropped events, so the current rate is a lower bound.
-    void noteDroppedEvents() { m_droppedAt = steadyNow(); }
+    /// Every delta of the watch, in order.
+    void take(const LockDelta& delta);
+    /// False while the watch polls, and after it has dropped events.
     [[nodiscard]] bool isRateExact() const;
 
 Q_SIGNALS:
@@ -40,7 +43,9 @@ private:
     LockTrends m_trends;
     QHash<LockPlace, GroupHolds> m_holds;
     QTimer m_timer;
+    HeldChanges m_changes; // since the latest census
     SteadyTime m_nextCensus {};
+    SteadyTime m_nextUnchangedCensus {};
     std::optional<SteadyTime> m_droppedAt;
     qint64 m_watchedSinceMs = 0; // wall clock; 0 until the server has replied
     quint64 m_generation = 0; // counts deployments, so that a late census is dropped

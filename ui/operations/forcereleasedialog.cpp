@@ -45,6 +45,8 @@ namespace lockscope {
 
 namespace {
 
+constexpr Milliseconds releaseCardTick { 200 };
+constexpr Milliseconds releaseListTick { 1000 };
 constexpr QSize wideReleaseDialog { 900, 640 };
 constexpr int narrowReleaseDialogLines = 30; // the width for one lock, in heights of a line
 
@@ -293,7 +295,7 @@ void ForceReleaseDialog::wire()
     connect(m_heading, &ReleaseHeading::otherLockChosen, this, &ForceReleaseDialog::otherLockChosen);
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_timer, &QTimer::timeout, this, &ForceReleaseDialog::tick);
-    m_timer->start(std::chrono::milliseconds(200));
+    m_timer->start(releaseCardTick);
     wireCard();
 }
 
@@ -650,6 +652,8 @@ void ForceReleaseDialog::tick()
     if (!isVisible())
         return;
 
+    // A list costs far more to paint than a card, and shows whole seconds.
+    m_timer->setInterval(m_list && !m_release.isFollowing() ? releaseListTick : releaseCardTick);
     m_card->tick();
     if (m_list)
         m_list->viewport()->update(); // TTLs count down, and a server that stops replying sends no signal

@@ -14,6 +14,13 @@
 
 namespace lockscope {
 
+namespace {
+
+/// Without an active group, the pane has nothing that moves.
+constexpr qint64 emptyPaneRestMs = 30'000;
+
+} // namespace
+
 ActivityControl::ActivityControl(
     const WindowContext& context, const TableControl& table, TrendSampler& sampler, const PastControl& past)
     : QObject(context.window)
@@ -70,6 +77,7 @@ void ActivityControl::restart()
     m_summing.forget();
     m_requested = {};
     m_recorded = {};
+    m_summedBar = 0;
     m_pane->setTable({}, m_search);
 }
 
@@ -99,14 +107,22 @@ void ActivityControl::followSample()
     if (m_table.view()->isPaused() || m_session.past())
         return;
 
-    const qint64 bar = m_sampler.trends().log(ActivityPeriod::TwoMinutes).lastBar();
-    if (std::exchange(m_summedBar, bar) != bar || !m_pane->hasRows())
-        refresh();
+    const LockTrends& trends = m_sampler.trends();
+    const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
+    const qint64 summedFromMs = m_summedBar * activityBarMs(ActivityPeriod::TwoMinutes);
+    const bool hasNews = trends.latestNewsMs() >= summedFromMs || m_session.trace().problems().traceOfAllLocks();
+    const bool isDue = m_pane->hasRows() ? log.lastBar() != m_summedBar
+                                         : hasNews || std::abs(log.endMs() - summedFromMs) >= emptyPaneRestMs;
+    if (!isDue)
+        return;
+
+    m_summedBar = log.lastBar();
+    refresh();
 }
 
 void ActivityControl::refresh()
 {
-    if (!m_pane->isVisible())
+    if (!m_pane->isVisible() || m_pane->window()->isMinimized())
         return;
 
     followRecording();

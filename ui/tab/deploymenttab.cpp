@@ -495,8 +495,7 @@ void DeploymentTab::showDelta(LockDelta&& delta)
     m_session->trace().problems().take(delta);
     m_timeline->take(delta);
     showAnnouncements(*m_announcements, delta.announcements.received);
-    if (delta.eventsDropped > 0)
-        m_monitor->sampler().noteDroppedEvents();
+    m_monitor->sampler().take(delta);
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     details()->appendEvents(events);
     m_operations->releaseMessage().noteEvents(*events);

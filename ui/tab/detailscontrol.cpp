@@ -33,6 +33,9 @@ namespace {
 constexpr qsizetype mostPromptlyShownLocks = 20;
 constexpr Milliseconds largeSelectionRest { 250 };
 constexpr Milliseconds selectionRefreshInterval { 1000 };
+/// The card of a selection takes time for each lock, so that of many locks follows their evidence less often.
+constexpr Milliseconds selectionRefreshPerLock { 5 };
+constexpr Milliseconds longestSelectionRefreshInterval { 10'000 };
 
 /// The other actions need only the key.
 bool describesHold(ActionId id)
@@ -165,7 +168,8 @@ void DetailsControl::showSelection()
 
     // The evidence of the selected holds changes without a signal.
     if (m_selectedCount > 0)
-        m_nextSelection.start(selectionRefreshInterval);
+        m_nextSelection.start(std::clamp<Milliseconds>(
+            m_selectedCount * selectionRefreshPerLock, selectionRefreshInterval, longestSelectionRefreshInterval));
 }
 
 void DetailsControl::updateActions()

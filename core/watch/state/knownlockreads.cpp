@@ -7,6 +7,7 @@
 #include <utility>
 
 namespace lockscope {
+SteadyTime agesWithoutTtlAt(const LockRecord& record); // MOVEBACK
 
 namespace {
 

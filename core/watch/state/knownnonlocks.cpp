@@ -20,12 +20,14 @@ constexpr Milliseconds lockRound = 60s;
 constexpr Milliseconds otherRound = 600s;
 /// Of more keys than that allows, so many a second: what the gentle pace reads.
 constexpr double keysPerSecond = 500;
+/// Each read of a lock also passes through the list, the recording and the problem log.
+constexpr double restingLocksPerSecond = 50;
 /// Some 35 MB.
 constexpr qsizetype mostKeys = 1'000'000;
 
-Milliseconds roundOf(size_t keys, Milliseconds shortest)
+Milliseconds roundOf(size_t keys, Milliseconds shortest, double rate = keysPerSecond)
 {
-    return std::max(shortest, Milliseconds(qint64(double(keys) / keysPerSecond * 1000)));
+    return std::max(shortest, Milliseconds(qint64(double(keys) / rate * 1000)));
 }
 
 quint64 nonLockHashOf(QByteArrayView key) { return qHash(key, 0); }
@@ -155,6 +157,6 @@ bool KnownNonLocks::mayHaveChangedUnseen(QByteArrayView key) const
     return !m_heard && !m_keys.isEmpty() && m_keys.value(nonLockHashOf(key)).wasLeftOut;
 }
 
-Milliseconds KnownNonLocks::restOfLocks(size_t locks) { return roundOf(locks, lockRound); }
+Milliseconds KnownNonLocks::restOfLocks(size_t locks) { return roundOf(locks, lockRound, restingLocksPerSecond); }
 
 } // namespace lockscope

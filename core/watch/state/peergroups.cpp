@@ -2,7 +2,7 @@
 #include "watch/state/peergroups.h"
 
 #include <algorithm>
-#include <bitset>
+#include <array>
 #include <utility>
 
 namespace lockscope {
@@ -37,11 +37,11 @@ void PeerGroups::wakeChanged(SlotCalendar& calendar)
     if (m_changed.isEmpty())
         return;
 
-    // Most slots are ruled out by a bit, which costs far less than a lookup.
+    // Most slots are ruled out by a flag, which costs far less than a lookup.
     const QSet<Id> changed = std::exchange(m_changed, {});
-    std::bitset<4096> mayBeChanged;
+    std::array<bool, 4096> mayBeChanged {};
     for (const Id group : changed)
-        mayBeChanged.set(group % mayBeChanged.size());
+        mayBeChanged[group % mayBeChanged.size()] = true;
 
     for (quint32 slot = 0; slot < m_groups.size(); ++slot) {
         const Id group = m_groups[slot];

@@ -97,6 +97,7 @@ private Q_SLOTS:
     void unobservedTimeIsNeitherActivityNorSilence();
     void aProblemThatHasEndedIsNotCurrent();
     void memoryIsBounded();
+    void unchangedGroupsRestAndWakeAtOnce();
     void theFirstCheckTakesTime();
     void whatIsWorthCheckingIsNotCounted();
     void pollingAloneIsNotRedAndComesLast();
@@ -194,6 +195,38 @@ void LockTrendsTest::aProblemThatHasEndedIsNotCurrent()
     watch.report.problems.front().resolution = Resolution::HoldEnded;
     watch.pass(3);
     QCOMPARE(watch.group(1).urgency, Urgency::None);
+}
+
+void LockTrendsTest::unchangedGroupsRestAndWakeAtOnce()
+{
+    constexpr int groups = 400;
+    const auto keyOf = [](int group) -> QByteArray {
+        return QByteArray("lock:team-") + char('g' + group / 20) + char('g' + group % 20) + ":1";
+    };
+    TrendedWatch watch;
+    for (int group = 0; group < groups; ++group)
+        watch.hold(keyOf(group));
+    watch.pass(30);
+
+    const auto isResting = [](const GroupTrend& group) { return group.restedSeconds > 0; };
+    QCOMPARE(std::ssize(watch.trends.groups()), groups);
+    QVERIFY(std::ranges::count_if(watch.trends.groups(), isResting) >= groups - RestingTurns::groupsPerTurn);
+    for (const GroupTrend& group : watch.trends.groups()) {
+        QCOMPARE(group.holds.held, 1);
+        QCOMPARE(group.unchangedMs, 30'000);
+        QVERIFY(group.restedSeconds <= groups / RestingTurns::groupsPerTurn);
+    }
+
+    // An acquisition, a waiter and a problem each reach their group with the next sample.
+    const qint64 newsMs = watch.trends.latestNewsMs();
+    watch.use(watch.group(300).firstKey);
+    watch.hold(watch.group(310).firstKey + '2', 3);
+    watch.report.problems.push_back(contendedProblem(watch.group(320).firstKey, TraceSeverity::Warning, 2));
+    watch.pass(1);
+    QCOMPARE(watch.group(300).acquisitions, 1);
+    QCOMPARE(watch.group(310).waiting.clients, 3);
+    QVERIFY(watch.group(320).problem);
+    QVERIFY(watch.trends.latestNewsMs() > newsMs);
 }
 
 void LockTrendsTest::memoryIsBounded()

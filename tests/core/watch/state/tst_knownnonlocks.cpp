@@ -162,7 +162,7 @@ void TestSettledKeys::manyTakeLonger()
         reads += keys.isAtRest(QByteArray::number(i)) ? 0 : 1;
     QVERIFY2(reads > count * 24 / 100 && reads < count * 26 / 100, QByteArray::number(reads).constData());
     QCOMPARE(KnownNonLocks::restOfLocks(12), Milliseconds(60s));
-    QCOMPARE(KnownNonLocks::restOfLocks(100'000), Milliseconds(200s));
+    QCOMPARE(KnownNonLocks::restOfLocks(100'000), Milliseconds(2000s));
 }
 
 void TestSettledKeys::aLongWaitHasAllRead()
