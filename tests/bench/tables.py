@@ -165,11 +165,16 @@ def window(run: Run) -> str:
 
     startup = run.result("startup", "start to first rows")
     tabs = run.result("tabs", "20 idle deployments")
+    idle = run.result("idle", "idle window")
+    grouped, large = (number(idle[f"{locks}, relative to 20 locks"])
+                      for locks in ("10 000 locks in 2 000 groups", "100 000 locks"))
     return table(
         MEASUREMENTS,
         ("Startup to the first rows", milliseconds(startup["median ms"]), "`startup`"),
         batch(200),
         batch(2000),
+        ("Idle CPU time with 20 locks, with 10,000 in 2,000 groups, and with 100,000",
+         f"{share_of_core(idle['percent_of_core'])}; {grouped} and {large} times that", "`idle`"),
         ("20 idle deployments with recording and alerts",
          f"{megabytes(tabs['resident MB'])}; {share_of_core(tabs['% of a core'])}", "`tabs`"))
 
@@ -178,6 +183,7 @@ def watching(run: Run) -> str:
     delay = run.result("watch", "event to model at 5 000 events a second")
     memory = run.result("live", "watch --json with 100 000 locks")
     recorder = run.result("record", "record")
+    batched = run.result("idle", "record, 1 000 events a second")
     queries = run.result("recording", "flight recorder")
     questions = run.result("questions", "small questions, a recording of 40 MB")
     statistics = run.result("questions", "history --stats, a recording at the default limit")
@@ -191,6 +197,8 @@ def watching(run: Run) -> str:
         ("`record` on a default server, with 10,000 changes per second",
          f"{share_of_core(recorder['percent_of_core'])}; {number(recorder['recorded events per second'])} events "
          f"per second recorded, at {number(recorder['bytes_per_event'])} bytes each", "`record`"),
+        ("CPU time of `record` for long holds, at 1,000 changes per second",
+         f"{number(batched['CPU time of long holds, relative to short ones'])} times that for short holds", "`idle`"),
         ("Reading one lock's history from 1 million events",
          milliseconds(queries["R16 ms to the history of one lock in 10^6 events"]), "`recording`"),
         ("CPU time of `history --incidents` and of `show`, relative to reading a recording of 40 MB whole",
