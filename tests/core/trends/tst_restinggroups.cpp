@@ -87,7 +87,9 @@ void RestingGroupsTest::resultsOfUnchangedGroupsAreKept()
     QCOMPARE(problems.report().lockCount, quint64(restingGroups));
 
     // A lock that goes, a request, and enough time each bring new results.
-    delta = { .removed = { LockId { 0, 1 } }, .status = delta.status };
+    delta.reset = false;
+    delta.changed.clear();
+    delta.removed = { LockId { 0, 1 } };
     --delta.status.locks;
     problems.take(delta);
     QCOMPARE(updateAfter(1s), firstAgeMs + 6000);
