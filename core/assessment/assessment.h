@@ -54,5 +54,7 @@ inline constexpr int lowestBlockingScore = 90;
 /// Whether a lock without a TTL has reached an age that can change its verdict since the record was verified. The
 /// list then needs a newer record, or it would lag behind the problems. Cheap.
 [[nodiscard]] bool hasAgedWithoutTtl(const LockRecord& record, SteadyTime now);
+/// From when hasAgedWithoutTtl() is true for this record; SteadyTime::max() if it never is.
+[[nodiscard]] SteadyTime agesWithoutTtlAt(const LockRecord& record);
 
 } // namespace lockscope

@@ -7,7 +7,6 @@
 #include <utility>
 
 namespace lockscope {
-SteadyTime agesWithoutTtlAt(const LockRecord& record); // MOVEBACK
 
 namespace {
 
