@@ -10,7 +10,8 @@ namespace lockscope {
 
 void HeldChanges::take(const LockDelta& delta)
 {
-    const bool isNewCount = std::exchange(m_locks, delta.status.locks) != delta.status.locks;
+    const std::pair<quint64, quint64> counts(delta.status.locks, delta.status.possible);
+    const bool isNewCount = std::exchange(m_counts, counts) != counts;
     const bool hasEvents = !delta.events.empty() || delta.eventsDropped > 0 || !delta.waiterCounts.empty();
     const auto isMoreThanConfirmed = [](const SharedLock& lock) {
         return lock->state != LockState::Held || lock->renewals > 0 || mayHaveProblem(*lock);

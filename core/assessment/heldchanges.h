@@ -3,6 +3,8 @@
 
 #include "locks/changes/lockdelta.h"
 
+#include <utility>
+
 namespace lockscope {
 
 /// Tells the deltas that can change a summary of the held locks from those that only confirm them. One thread.
@@ -15,7 +17,7 @@ public:
     void clear() { m_hasAny = false; }
 
 private:
-    quint64 m_locks = 0;
+    std::pair<quint64, quint64> m_counts {}; // of the locks, and of the possible ones
     bool m_hasAny = true;
 };
 
