@@ -63,8 +63,12 @@ QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool i
         return isBatch ? ReleaseAdviceText::tr("Recommendation: ask the operator who took one of these locks over.")
                        : ReleaseAdviceText::tr("Recommendation: ask the operator who took this lock over.");
     }
-    if (verdict.problem == ProblemKind::Deadlock && !verdict.isPresumed)
-        return ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle.");
+    // The evidence of a diagnosis has aged by the time its command is run, but a deadlock does not end by waiting.
+    if (verdict.problem == ProblemKind::Deadlock) {
+        return verdict.isPresumed
+            ? ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle, if it persists.")
+            : ReleaseAdviceText::tr("Recommendation: release one lock to break the cycle.");
+    }
     if (verdict.liveness == Liveness::Alive && verdict.isWarning()) {
         return isBatch ? ReleaseAdviceText::tr("Recommendation: restart live holders only if hung.")
                        : ReleaseAdviceText::tr("Recommendation: restart the holder only if hung.");

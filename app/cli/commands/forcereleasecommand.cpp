@@ -9,9 +9,9 @@
 #include "cli/options/rawargument.h"
 #include "cli/options/tablechoice.h"
 #include "cli/options/unitoptions.h"
-#include "cli/output/linebreaks.h"
 #include "cli/output/releaseplan.h"
 #include "cli/session/namehint.h"
+#include "cli/session/releasedialogue.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/savedproduction.h"
 #include "cli/session/session.h"
@@ -48,19 +48,6 @@ struct Selection {
     QByteArrayList keysWithWrongToken {}; ///< see hasWrongToken()
 };
 
-/// Runs until `isDone`; false where a signal came before.
-template <typename Condition> bool awaitRelease(Session& session, LockRelease& release, Condition isDone)
-{
-    QEventLoop loop;
-    QObject::connect(&release, &LockRelease::changed, &loop, [&] {
-        if (isDone())
-            loop.quit();
-    });
-    if (!isDone())
-        session.run(loop);
-    return isDone();
-}
-
 Status lookAtLocks(Session& session, LockRelease& release)
 {
     for (qsizetype i = 0; i < release.review().count(); ++i) {
@@ -84,12 +71,18 @@ Status checkReads(const ReleaseReview& review, const Invocation& invocation)
     return {};
 }
 
-/// Waits for the search, if one was started.
-CounterNote awaitCounters(Session& session, LockRelease& release)
+/// Continues if the reader of the output has gone, because the audit log records the next holders.
+void awaitNextHolders(Session& session, LockRelease& release)
 {
-    constexpr qsizetype mostPrintedCounters = 20;
-    awaitRelease(session, release, [&release] { return !release.isSearchingCounters(); });
-    return counterNote(release.review(), mostPrintedCounters);
+    QEventLoop loop;
+    QObject::connect(&release, &LockRelease::changed, &loop, [&] {
+        if (!release.isFollowing())
+            loop.quit();
+    });
+    QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
+    if (release.isFollowing() && !session.interrupted())
+        loop.exec();
+    release.stop();
 }
 
 void noteCounters(Session& session, LockRelease& release)
@@ -220,80 +213,6 @@ void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot&
     }
 }
 
-/// Each caution wants a yes of its own, before the one for the act.
-QList<Confirmation> questionsOf(const Session& session, const ReleaseReview& review)
-{
-    QList<Confirmation> questions;
-    for (const QString& line : cautionLines(review))
-        questions.append({ line + QLatin1Char(' ') + Cli::tr("Release it anyway? Type yes: "), "yes" });
-    questions += confirmationOf(review, session.invocation().deployment.environment, PlanDetail::Whole);
-
-    for (Confirmation& one : questions)
-        one.question.prepend(session.environmentPrefix());
-    return questions;
-}
-
-/// Whether the first line of the preview is gone from the screen at the last question.
-bool outgrowsTerminal(const ReleaseReview& review, PlanDetail detail, const QStringList& notes,
-    const QList<Confirmation>& questions, TerminalStyle style)
-{
-    if (style.width == 0 || style.height == 0)
-        return false;
-
-    style.hasColor = false; // its codes take no cells
-    int rows = terminalRowsOf(QString::fromUtf8(planText(review, detail, style)).trimmed(), style.width);
-    for (const QString& note : notes)
-        rows += terminalRowsOf(QStringLiteral("lockscope-cli: ") + note, style.width);
-    for (const Confirmation& one : questions)
-        rows += terminalRowsOf(one.question + QString::fromLatin1(one.expected), style.width);
-    return rows > style.height;
-}
-
-/// Shows the preview and asks the questions. True: go on.
-bool isConfirmed(Session& session, LockRelease& release)
-{
-    const CounterNote counters = awaitCounters(session, release); // the recommendation depends on them
-    const ReleaseReview review = release.review().withWritesConfirmed();
-    const TerminalStyle style = TerminalStyle::of(session.streams().err);
-    const PlanDetail detail = session.invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole;
-    QStringList notes = warningLines(review, PlanDetail::Whole);
-    if (!counters.text.isEmpty())
-        notes += counters.text;
-    const QList<Confirmation> questions = questionsOf(session, review);
-
-    session.writePlan(planText(review, detail, style));
-    if (outgrowsTerminal(review, detail, notes, questions, style))
-        session.writePlan(planSummaryText(review, style));
-    for (const QString& note : std::as_const(notes))
-        session.complain(note);
-
-    release.followRepeatableHolds();
-    TerminalPrompt prompt;
-    return std::ranges::all_of(questions, [&](const Confirmation& one) {
-        return prompt.ask(session, one.question, TerminalPrompt::Echo::On) == one.expected;
-    });
-}
-
-/// Asks once more for each hold that was written since its preview. Any other answer than yes skips those holds.
-Status confirmWrittenHolds(Session& session, LockRelease& release)
-{
-    while (true) {
-        release.recheckRepeatableHolds();
-        if (!awaitRelease(session, release, [&release] { return release.review().allLooked(); }))
-            return fail(ErrorKind::Cancelled);
-        const QList<qsizetype> written = release.review().unconfirmedWrites();
-        if (written.isEmpty())
-            return {};
-
-        const QString question = session.environmentPrefix() + writtenHoldsQuestion(release.review(), written);
-        release.followRepeatableHolds();
-        const std::optional<QByteArray> answer = TerminalPrompt().ask(session, question, TerminalPrompt::Echo::On);
-        if (session.interrupted())
-            return fail(ErrorKind::Cancelled);
-        release.decide([&](ReleaseReview& review) { review.answerWrites(written, answer == "yes"); });
-    }
-}
-
 /// The scan needs to read only the keys that the filter can accept. An age or a state can change while the scan runs,
 /// so writes are tracked from before it.
 void prepareScan(DeploymentOptions& options, const LockFilter& filter)
@@ -356,6 +275,13 @@ private:
     [[nodiscard]] bool hasSelector() const { return !invocation().deployment.watch.matches.isEmpty() || m_filter; }
     /// Somebody is asked: then "whoever holds it" means those that he was shown.
     [[nodiscard]] bool asks() const { return !invocation().yes; }
+    /// An operator sees the preview and answers, or would without --dry-run.
+    [[nodiscard]] bool isAttended() const { return asks() && TerminalPrompt::isPossible(); }
+    /// The preview shows the present holder of a named key, so the operator need not name its token.
+    [[nodiscard]] bool takesAnyToken() const
+    {
+        return m_anyToken || (isAttended() && !takesMany() && m_expectTokens.isEmpty());
+    }
     [[nodiscard]] Status checkAct() const;
     [[nodiscard]] Status checkSelection() const;
     /// Whatever forbids the act and is known without a server.
@@ -367,6 +293,7 @@ private:
     [[nodiscard]] Result<Selection> selectMany(Session& session);
     [[nodiscard]] Result<int> showPlan(Session& session, const Selection& selection) const;
     void send(Session& session, LockRelease& release) const;
+    [[nodiscard]] QList<ForceReleaseResult> showResults(Session& session, const Selection& selection) const;
     [[nodiscard]] int conclude(Session& session, const Selection& selection) const;
     [[nodiscard]] bool writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
 
@@ -393,8 +320,10 @@ private:
 ForceReleaseCommand::ForceReleaseCommand()
     : Command({ "force-release", CommandGroup::OthersLocks, Argument::Words, "KEY... | --match GLOB | --filter TEXT",
         Cli::tr("force-release another client's locks"),
-        { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
-              Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
+        { { QStringLiteral("lockscope-cli force-release lock:orders:42"),
+              Cli::tr("on a terminal: preview the holder, ask for the reason, and release that hold") },
+            { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
+                Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks held by a failed host") } } })
 {
@@ -415,7 +344,9 @@ ForceReleaseCommand::ForceReleaseCommand()
         expiries(m_expectDeadlines), true });
     add({ "only-named", "", Cli::tr("do not include the other keys of a multi-key lock"), flag(m_isOnlyNamed) });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
-    add(reasonOption(invocation()));
+    Option reason = reasonOption(invocation());
+    reason.summary = Cli::tr("reason, recorded in the audit log; required with --yes, and otherwise asked for");
+    add(std::move(reason));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
     add(confirmationOptions(invocation()));
     add({ "rate", "N", Cli::tr("process at most N locks per second (Ctrl+C stops after the current lock)"),
@@ -518,14 +449,14 @@ QStringList ForceReleaseCommand::missing() const
         parts += Cli::tr("one of KEY, --match GLOB or --filter TEXT");
     if (handsBack && m_expectTokens.isEmpty())
         parts += Cli::tr("--expect-token (the token used to take over the lock)");
-    else if (!takesMany() && m_expectTokens.isEmpty() && !m_anyToken)
+    else if (!takesMany() && m_expectTokens.isEmpty() && !takesAnyToken())
         parts += Cli::tr("--expect-token T or --any-token");
     if (handsBack && m_newToken.value_or(QByteArray()).isEmpty())
         parts += Cli::tr("--new-token (the token to restore)");
     if (needsTtl(m_act) && !m_ttl)
         parts += handsBack ? Cli::tr("--ttl TIME, or --ttl never for a lock that must not expire")
                            : QStringLiteral("--ttl TIME");
-    if (invocation().reason.isEmpty() && !invocation().dryRun)
+    if (invocation().reason.isEmpty() && !invocation().dryRun && !isAttended())
         parts += QStringLiteral("--reason TEXT");
     return parts;
 }
@@ -544,15 +475,22 @@ void ForceReleaseCommand::aim(ReleaseReview& review) const
     // A dry run shows whether the holds can be guarded, unless that takes a read of each of many locks.
     review.setPreviewed(asks() && (!invocation().dryRun || review.count() <= LockRelease::mostWeighed));
     // Only a release may end whoever holds it; anything else means the holder that was shown.
-    if (m_anyToken && m_act == LockAct::Release)
+    if (takesAnyToken() && m_act == LockAct::Release)
         review.setAim(asks() ? ReleaseAim::AllShown : ReleaseAim::Whoever);
 }
 
 std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, ReleaseReview review) const
 {
-    auto release = std::make_unique<LockRelease>(
-        session.deployment(), std::move(review), LockRelease::Options { false, m_watchAfter });
     const Invocation& typed = invocation();
+    // A preview by holder needs one full read for each holder, and has to cope with as many locks as the window.
+    const bool isBulk = isAttended() && !typed.dryRun && takesMany() && review.count() > LockRelease::mostWeighed;
+    if (isBulk) {
+        review.groupByHolder();
+        for (qsizetype i = 0; i < review.count(); ++i)
+            review.setExcluded(i, false); // the one answer covers the whole selection
+    }
+    auto release = std::make_unique<LockRelease>(session.deployment(), std::move(review),
+        LockRelease::Options { .followWindow = m_watchAfter, .isBulk = isBulk });
     if (!typed.dryRun)
         release->prepareFollow();
     // A script that prints no preview must not cause a scan.
@@ -579,6 +517,8 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
         holds.last().deadline = m_expectDeadlines.value(m_expectDeadlines.size() > 1 ? i : 0);
     }
     Selection named { ReleaseSelection::ofKeys(holds, m_isOnlyNamed) };
+    if (isAttended())
+        named.holds.liftDefaultLimit();
     ReleaseReview unread = named.holds.all();
     aim(unread);
     named.release = releaseOf(session, std::move(unread));
@@ -633,6 +573,8 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     // An empty selection means nothing if the server does not have its locks.
     if (const Error* hiding = snapshot->status.hidingTrouble(); hiding && many.holds.count() == 0)
         return fail(*hiding);
+    if (isAttended())
+        many.holds.liftDefaultLimit();
     ReleaseReview review = many.holds.all();
     review.useTracking(invocation().deployment.trackedBeforeScan);
     aim(review);
@@ -645,20 +587,16 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 }
 
 /// All at once is not interruptible: what was sent has an outcome, and the operator must see it. At a pace, a signal
-/// stops between two parts. A signal also ends the wait for the next holder.
+/// stops between two parts.
 void ForceReleaseCommand::send(Session& session, LockRelease& release) const
 {
     QEventLoop loop;
     const auto isDone = [&release] {
-        const bool isUnderWay = release.step() == LockRelease::Step::Sending
-            || release.step() == LockRelease::Step::Checking || release.isFollowing();
-        return !isUnderWay;
+        return release.step() != LockRelease::Step::Sending && release.step() != LockRelease::Step::Checking;
     };
     QObject::connect(&release, &LockRelease::changed, &loop, [&] {
         if (m_rate > 0 && release.step() == LockRelease::Step::Sending && release.sentCount() > 0)
             session.note(Cli::tr("%1 of %2").arg(release.sentCount()).arg(release.review().targets().size()));
-        if (session.interrupted() && release.isFollowing())
-            release.stop();
         if (isDone())
             loop.quit();
     });
@@ -685,14 +623,38 @@ bool ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
     return written.has_value();
 }
 
+/// Text does not wait for the next holders, but JSON is one document. A signal ends that wait.
+QList<ForceReleaseResult> ForceReleaseCommand::showResults(Session& session, const Selection& selection) const
+{
+    LockRelease& release = *selection.release;
+    const CommandTarget target = commandTarget(invocation());
+    const QList<ForceReleaseResult> atOnce = release.review().outcomes();
+    if (!invocation().json) {
+        session.writeReport(resultsText(atOnce, target, selection.keysWithWrongToken));
+        if (restorableLocks(atOnce).size() > 1)
+            session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
+    }
+
+    awaitNextHolders(session, release);
+    const QList<ForceReleaseResult> results = release.review().outcomes();
+    if (invocation().json) {
+        session.writeReport(resultsJson(results, selection.holds));
+        return results;
+    }
+
+    // A failover during the wait may have reverted a release that was already reported.
+    QList<ForceReleaseResult> revised;
+    for (qsizetype i = 0; i < results.size(); ++i) {
+        if (results.at(i).outcome != atOnce.at(i).outcome)
+            revised += results.at(i);
+    }
+    session.writeReport(resultsText(revised, target) + nextHoldersText(results));
+    return results;
+}
+
 int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const
 {
-    const QList<ForceReleaseResult> results = selection.release->review().outcomes();
-    session.writeReport(invocation().json
-            ? resultsJson(results, selection.holds)
-            : resultsText(results, commandTarget(invocation()), selection.keysWithWrongToken));
-    if (restorableLocks(results).size() > 1 && !invocation().json)
-        session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
+    const QList<ForceReleaseResult> results = showResults(session, selection);
     const bool isReported = writeReport(session, results);
     // With --yes, the release has not waited for the search.
     if (!asks() && selection.release->review().finished())
@@ -771,12 +733,8 @@ Result<int> ForceReleaseCommand::run(Session& session)
         showUnaskedPlan(session, offered);
     if (offered.targetCount() == 0)
         return conclude(session, *selection);
-    if (isAsked && !isConfirmed(session, release)) {
-        session.note(Cli::tr("nothing was done, because your input did not match the confirmation text"));
+    if (isAsked && !ReleaseDialogue(session, release).isConfirmed())
         return session.exitStatus(1);
-    }
-    if (const Status confirmed = isAsked ? confirmWrittenHolds(session, release) : Status(); !confirmed)
-        return fail(confirmed.error());
     acceptAll(release);
     send(session, release);
     if (release.failure())

@@ -87,12 +87,4 @@ QStringList wrapped(const QString& text, int cells)
     return lines;
 }
 
-int terminalRowsOf(const QString& text, int cells)
-{
-    int rows = 0;
-    for (const QStringList lines = withSafeBreaks(text, cells).split(u'\n'); const QString& line : lines)
-        rows += std::max(1, (cellWidth(line) + cells - 1) / cells);
-    return rows;
-}
-
 } // namespace lockscope::cli

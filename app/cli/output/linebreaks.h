@@ -11,8 +11,6 @@ namespace lockscope::cli {
 /// Wraps each line that is wider than the terminal, and keeps its indentation. A command or a word that is wider than
 /// the terminal stays one line. Width 0 leaves the text unchanged.
 [[nodiscard]] QString withSafeBreaks(const QString& text, int cells);
-/// The rows that the result of withSafeBreaks() takes on a terminal of this width, which is above 0.
-[[nodiscard]] int terminalRowsOf(const QString& text, int cells);
 
 /// For the terminal UI: lines of at most `cells`, broken between words where possible. A command that does not fit
 /// starts a new line, and continues after a backslash, as in a shell.

@@ -43,8 +43,8 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
 
 } // namespace
 
-QString impactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
-    const TerminalStyle& style, CardDetail detail)
+QString impactText(
+    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style)
 {
     const ReleaseCandidate& candidate = review.at(index);
     const SharedLock& hold = described.sheet.hold;
@@ -65,12 +65,6 @@ QString impactText(const ReleaseReview& review, qsizetype index, const ImpactCar
          const ImpactLine& effect : effects) {
         lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
         isWarned = isWarned || effect.worrying;
-    }
-
-    if (detail == CardDetail::Brief) {
-        const auto isDetail
-            = [](const CardLine& line) { return line.tone == CardTone::Plain && line.fact != CardFact::Holder; };
-        lines.erase(std::remove_if(lines.begin() + 1, lines.end(), isDetail), lines.end()); // the verdict stays
     }
 
     QString text = cardBlockText(lines, style);

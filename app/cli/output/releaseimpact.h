@@ -16,9 +16,9 @@ enum class PlanDetail : quint8 {
     Commands, ///< also the exact commands
 };
 /// What is known of the lock and what its release would do. The lock at `index` has an impact, from which `described`
-/// was made. CardDetail::Brief keeps only the verdict, the holder, the warnings and the recommendation.
-[[nodiscard]] QString impactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
-    const TerminalStyle& style, CardDetail detail = CardDetail::Full);
+/// was made.
+[[nodiscard]] QString impactText(
+    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style);
 /// The member `impact` of a plan: `{"alive":…,"connections":…,"clients":[{id, address, name, why}…],"waiters":…,
 /// "fence":…,"afterwards":…,"danger":…,"gentler":ACT,"missing_rights":[…] or null,"other_slots":[…],"command":…}`.
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target);

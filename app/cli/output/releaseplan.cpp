@@ -5,6 +5,7 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "base/text/plural.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/locktext.h"
 #include "cli/output/releaseimpact.h"
@@ -14,6 +15,7 @@
 #include "families/model/ownerhints.h"
 #include "operations/model/actanswer.h"
 #include "operations/release/acttext.h"
+#include "operations/release/releasechallenge.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/actshell.h"
 #include "reports/cautiontext.h"
@@ -23,6 +25,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace lockscope::cli {
 
@@ -68,21 +71,6 @@ QString outcomeText(const ForceReleaseResult& result, bool isWrongToken)
 }
 
 QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
-
-QString plannedText(const ForceReleaseResult& expected, bool isWrongToken)
-{
-    switch (expected.outcome) {
-    case ReleaseOutcome::Released:
-        return Cli::tr("to be released");
-    case ReleaseOutcome::Done:
-        return actEffect(expected.target.act, expected.target.ttlMs);
-    case ReleaseOutcome::Refused:
-        return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
-    default:
-        return expected.error ? outcomeText(expected, isWrongToken) + QStringLiteral(": ") + expected.error->detail
-                              : outcomeText(expected.outcome, isWrongToken);
-    }
-}
 
 /// `would_release`, `would_shorten`…, or the outcome that is known already.
 QString plannedName(LockAct act, ReleaseOutcome expected)
@@ -355,6 +343,19 @@ QString restoreOutcomeText(const RestoreResult& result)
     return Cli::tr("outcome unknown; the action was not retried");
 }
 
+QString challengePrompt(const TerminalChallenge& challenge, const QList<ForceReleaseTarget>& targets)
+{
+    switch (challenge.kind) {
+    case TerminalChallenge::Kind::Fingerprint:
+        return Cli::tr("Type the last four characters of the fingerprint %1: ").arg(confirmationFingerprint(targets));
+    case TerminalChallenge::Kind::Count:
+        return Cli::tr("Type %1 to confirm: ").arg(QString::fromLatin1(challenge.answer));
+    case TerminalChallenge::Kind::Yes:
+        break;
+    }
+    return Cli::tr("Type yes: ");
+}
+
 void writeLeftOutCounts(JsonWriter& json, const ReleaseSelection& selection)
 {
     json.field("possible", selection.possibleCount() + selection.onlyByNameCount());
@@ -362,6 +363,21 @@ void writeLeftOutCounts(JsonWriter& json, const ReleaseSelection& selection)
 }
 
 } // namespace
+
+QString plannedText(const ForceReleaseResult& expected, bool isWrongToken)
+{
+    switch (expected.outcome) {
+    case ReleaseOutcome::Released:
+        return Cli::tr("to be released");
+    case ReleaseOutcome::Done:
+        return actEffect(expected.target.act, expected.target.ttlMs);
+    case ReleaseOutcome::Refused:
+        return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
+    default:
+        return expected.error ? outcomeText(expected, isWrongToken) + QStringLiteral(": ") + expected.error->detail
+                              : outcomeText(expected.outcome, isWrongToken);
+    }
+}
 
 QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style, bool withTitles)
 {
@@ -395,23 +411,6 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
         for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
             text += actShellCommand(other.target, candidate.found.node) + QLatin1Char('\n');
     }
-    return text.toUtf8();
-}
-
-QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& style)
-{
-    if (review.count() != 1)
-        return {};
-
-    const ReleaseCandidate& candidate = review.at(0);
-    const ForceReleaseResult expected = review.expectedOutcomesAt(0).constFirst();
-    if (!candidate.found.exists || !candidate.impact)
-        return '\n' + lockLine(candidate, expected).toUtf8();
-
-    const ImpactCard described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
-    const QString text = u'\n' + plannedLockText(candidate, described, expected)
-        + impactText(review, 0, described, style, CardDetail::Brief)
-        + plannedActText(*candidate.impact, expected.target, PlanDetail::Brief, style.width);
     return text.toUtf8();
 }
 
@@ -489,7 +488,6 @@ QStringList warningLines(const ReleaseReview& review, PlanDetail detail)
 Confirmation confirmationOf(const ReleaseReview& review, Environment environment, PlanDetail shown)
 {
     const QString act = actEffect(review.act().act, review.act().ttlMs);
-    const QString fingerprint = confirmationFingerprint(review.targets());
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
         : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
@@ -505,10 +503,9 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
     else if (targets.size() > review.targetCount())
         question += QLatin1Char(' ') + Cli::tr("Selected keys: %1.").arg(targets.size());
-    if (environment != Environment::Production)
-        return { question + QLatin1Char(' ') + Cli::tr("Type yes: "), "yes" };
-    question += QLatin1Char(' ') + Cli::tr("Type the last four characters of the fingerprint %1: ").arg(fingerprint);
-    return { question, fingerprint.right(confirmationLength).toLatin1() };
+
+    const TerminalChallenge challenge = TerminalChallenge::of(review, environment == Environment::Production);
+    return { question + u' ' + challengePrompt(challenge, targets), challenge.answer };
 }
 
 QString writtenHoldsQuestion(const ReleaseReview& review, const QList<qsizetype>& indexes)
@@ -571,6 +568,29 @@ QByteArray resultsText(
             text += QStringLiteral("; ") + Cli::tr("to undo: %1").arg(undoCommand(result, target));
         }
         text += QLatin1Char('\n');
+    }
+    return text.toUtf8();
+}
+
+QByteArray nextHoldersText(const QList<ForceReleaseResult>& results)
+{
+    QString text;
+    const auto addLine = [&text](const QString& subject, const NextHolder& next) {
+        text += Cli::tr("%1: %2").arg(subject, nextHolderText(next)) + u'\n';
+    };
+
+    std::map<bool, QList<const ForceReleaseResult*>> leftFree; // by whether that is proven
+    for (const ForceReleaseResult& result : results) {
+        if (result.next && result.next->kind == NextHolder::Kind::Nobody)
+            leftFree[result.next->isProven] += &result;
+        else if (result.next)
+            addLine(displayText(result.target.key), *result.next);
+    }
+    for (const auto& [isProven, locks] : leftFree) {
+        const ForceReleaseResult& first = *locks.constFirst();
+        addLine(locks.size() == 1 ? displayText(first.target.key)
+                                  : Cli::tr("Each of %n locks", nullptr, pluralCount(locks.size())),
+            *first.next);
     }
     return text.toUtf8();
 }

@@ -15,22 +15,21 @@ namespace lockscope::cli {
 /// `style` is that of the stream which receives the text. `withTitles`: the table of several locks has its header.
 [[nodiscard]] QByteArray planText(
     const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style, bool withTitles = true);
-/// The key, the verdict, the holder and the warnings of the only lock, for a terminal on which the beginning of
-/// planText() has scrolled away. Empty for several locks.
-[[nodiscard]] QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& style);
 /// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
 [[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
 /// `{"dry_run":true,"targets":[…],"possible":…}`
 [[nodiscard]] QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection);
-/// What needs a yes of its own, a line each; none: nothing does.
+/// The cautions, a line for each lock and kind.
 [[nodiscard]] QStringList cautionLines(const ReleaseReview& review);
+/// What will come of one target, in a phrase. See hasWrongToken().
+[[nodiscard]] QString plannedText(const ForceReleaseResult& expected, bool isWrongToken);
 /// The warnings that planText() does not contain at this level of detail, a line each.
 [[nodiscard]] QStringList warningLines(const ReleaseReview& review, PlanDetail detail);
 
 /// The last question before the act, and the answer to it.
 struct Confirmation {
     QString question;
-    QByteArray expected; ///< yes; in production the end of the fingerprint, which no habit types
+    QByteArray expected; ///< see TerminalChallenge
 };
 [[nodiscard]] Confirmation confirmationOf(
     const ReleaseReview& review, Environment environment, PlanDetail shown = PlanDetail::Brief);
@@ -38,6 +37,9 @@ struct Confirmation {
 /// A line a lock, with what `restore` takes.
 [[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target,
     const QByteArrayList& keysWithWrongToken = {});
+/// What became of released locks while Lockscope waited for their next holders, a line each. Locks that nobody has
+/// acquired share a line.
+[[nodiscard]] QByteArray nextHoldersText(const QList<ForceReleaseResult>& results);
 /// Whether the token that the operator has given was not the lock's at its last read. After the first read, that shows
 /// no change of the holder, so pass such keys to resultsText().
 [[nodiscard]] bool hasWrongToken(const ReleaseCandidate& candidate);

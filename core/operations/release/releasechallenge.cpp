@@ -2,6 +2,7 @@
 #include "operations/release/releasechallenge.h"
 
 #include "base/text/bytetext.h"
+#include "operations/release/acttext.h"
 
 #include <QRegularExpression>
 
@@ -15,6 +16,13 @@ constexpr qsizetype mostLocksWithoutCount = 10;
 constexpr qsizetype shortestKeyPart = 4;
 constexpr qsizetype longestKeyPart = 12;
 constexpr qsizetype endOfLongKeyPart = 8;
+
+/// The keys of a large multi-key lock count like locks.
+qsizetype countToType(const ReleaseReview& review, const ReleaseTally& tally)
+{
+    const bool hasManyKeys = review.count() == 1 && !tally.hasSharedLock && tally.targets > mostLocksWithoutCount;
+    return hasManyKeys ? tally.targets : tally.locks + tally.pending;
+}
 
 } // namespace
 
@@ -52,8 +60,7 @@ ReleaseTally ReleaseTally::of(const ReleaseReview& review)
 
 void ReleaseChallenge::follow(const ReleaseReview& review, const ReleaseTally& tally, bool isTyping)
 {
-    const bool hasManyKeys = review.count() == 1 && !tally.hasSharedLock && tally.targets > mostLocksWithoutCount;
-    m_count = hasManyKeys ? tally.targets : tally.locks + tally.pending;
+    m_count = countToType(review, tally);
     m_highestCount = isTyping ? std::max(m_highestCount, m_count) : m_count;
     m_losesData = tally.losesData;
     m_key = review.at(tally.riskiest).seen.key;
@@ -80,6 +87,16 @@ bool ReleaseChallenge::accepts(const QString& typed) const
         return kind() == Kind::None || typed.trimmed().compare(answer(), Qt::CaseInsensitive) == 0;
     const qlonglong count = typed.toLongLong();
     return count >= m_count && count <= m_highestCount;
+}
+
+TerminalChallenge TerminalChallenge::of(const ReleaseReview& review, bool isProduction)
+{
+    if (isProduction)
+        return { Kind::Fingerprint, confirmationFingerprint(review.targets()).right(confirmationLength).toLatin1() };
+    const qsizetype count = countToType(review, ReleaseTally::of(review));
+    if (count > mostLocksWithoutCount)
+        return { Kind::Count, QByteArray::number(count) };
+    return { Kind::Yes, "yes" };
 }
 
 QString distinctiveKeyPart(const QByteArray& key)

@@ -48,6 +48,16 @@ private:
     QByteArray m_key;
 };
 
+/// What the operator types on a terminal to confirm a release. A value.
+struct TerminalChallenge {
+    enum class Kind : quint8 { Yes, Count, Fingerprint };
+    Kind kind = Kind::Yes;
+    QByteArray answer {};
+
+    /// The end of the fingerprint in production, otherwise the count above ten locks, and otherwise `yes`.
+    [[nodiscard]] static TerminalChallenge of(const ReleaseReview& review, bool isProduction);
+};
+
 /// Up to twelve ASCII characters that distinguish the key, preferably its last ID. For a key without ASCII letters or
 /// digits, the end of its fingerprint.
 [[nodiscard]] QString distinctiveKeyPart(const QByteArray& key);

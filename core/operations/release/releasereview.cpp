@@ -103,6 +103,36 @@ void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& ca
     }
 }
 
+/// The holders of the lock's unconfirmed writes. Every holder writes a shared token, so that stands for one lock only.
+QSet<QByteArray> unconfirmedWritersOf(const ReleaseCandidate& candidate)
+{
+    QSet<QByteArray> writers;
+    for (auto guard = candidate.guards.cbegin(); guard != candidate.guards.cend(); ++guard) {
+        if (guard->needsConfirmation())
+            writers += candidate.hasSharedToken() ? candidate.seen.key : holderOfGuard(candidate, guard.key());
+    }
+    return writers;
+}
+
+/// The guard of a hold whose writes so far no longer count.
+HoldGuard withoutPastWrites(HoldGuard guard)
+{
+    guard.isWritten = false;
+    guard.writtenAt = unknownTime;
+    return guard;
+}
+
+/// Whether the newest read, which the guards have not seen yet, shows a further write of a written hold.
+bool isWrittenOnceMore(const ReleaseCandidate& candidate)
+{
+    for (auto guard = candidate.guards.cbegin(); guard != candidate.guards.cend(); ++guard) {
+        if (guard->needsConfirmation()
+            && guardAfterRead(withoutPastWrites(*guard), candidate.found, guard.key()).isWritten)
+            return true;
+    }
+    return false;
+}
+
 /// Carries what the last check before an action has found over to another attempt.
 void noteOutcome(HoldGuard& guard, const ForceReleaseResult& result)
 {
@@ -241,6 +271,33 @@ void ReleaseReview::answerWrites(const QList<qsizetype>& indexes, bool isConfirm
         acceptWritesOf(confirmedHolders, m_candidates);
 }
 
+bool ReleaseReview::keepsBeingWritten(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    return m_rewritten.contains(index) || candidate.found.writes.state == KeyWrites::State::Lost
+        || m_acknowledgedWriters.intersects(unconfirmedWritersOf(candidate));
+}
+
+void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
+{
+    QList<qsizetype> lasting;
+    QSet<QByteArray> writers;
+    for (const qsizetype index : indexes) {
+        if (keepsBeingWritten(index))
+            lasting += index;
+        writers += unconfirmedWritersOf(at(index));
+    }
+    answerWrites(lasting, true);
+    m_acknowledgedWriters += writers;
+
+    for (const qsizetype index : indexes) {
+        for (HoldGuard& guard : m_candidates[index].guards) {
+            if (guard.needsConfirmation())
+                guard = withoutPastWrites(guard);
+        }
+    }
+}
+
 void ReleaseReview::withdrawWriteConfirmations()
 {
     for (ReleaseCandidate& candidate : m_candidates) {
@@ -323,6 +380,8 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
         showFirst(candidate);
     if (found.isMarkedCollection && !candidate.isTokenGiven && !candidate.isPicked)
         candidate.chosen = QByteArrayList();
+    if (isWrittenOnceMore(candidate))
+        m_rewritten += index;
     judgeLook(candidate, before);
     m_holders.update(m_candidates, index);
 }

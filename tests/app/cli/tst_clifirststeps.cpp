@@ -51,7 +51,7 @@ void CliFirstStepsTest::theSandboxServesOtherCommandsUntilItIsStopped()
     QVERIFY2(QFileInfo::exists(socket) && uri != m_cli->uri(), qPrintable(uri));
     const CliResult released
         = run(u"force-release lock:tenant:31:migration --any-token --yes --reason test --uri "_s + uri);
-    const QString undo = QString::fromUtf8(released.out).section(u"to undo: lockscope-cli "_s, 1).trimmed();
+    const QString undo = QString::fromUtf8(released.out).section(u"to undo: lockscope-cli "_s, 1).section(u'\n', 0, 0);
     QVERIFY2(run(undo + u" --yes"_s).out.contains("restored"), QByteArray(released.out + released.err).constData());
     QCOMPARE(m_cli->ask({ "DBSIZE" }), "0"); // the server of $LOCKSCOPE_URI
     sandbox->terminate();

@@ -175,6 +175,15 @@ void AdviceTest::aKnownLockIsNoPermanentClaim()
     QVERIFY(!advisesRelease(advice({ guessed })));
     guessed.confidence = leastLockConfidence / 2;
     QVERIFY(releaseAdvice({ { &guessed, {} } }).contains(u"check that this key is a lock"));
+
+    // The diagnosis has said to break the cycle, and its evidence is a few seconds old.
+    guessed.confidence = leastLockConfidence;
+    Assessment aged;
+    aged.problem = ProblemKind::Deadlock;
+    aged.severity = TraceSeverity::Warning;
+    aged.liveness = Liveness::Alive;
+    aged.isPresumed = true;
+    QVERIFY(releaseAdvice({ { &guessed, aged } }).contains(u"break the cycle"));
 }
 
 void AdviceTest::noAdviceDoesHarm_data()

@@ -513,8 +513,8 @@ void CliForceReleaseTest::aResultIsALineAndNamesTheWayBack()
     const CliResult result = m_cli->run(command + QStringList { QStringLiteral("--yes") });
     QVERIFY2(result.out.startsWith("lock:line: released") && result.out.contains("; to undo: lockscope-cli restore "),
         result.out.constData());
-    QVERIFY2(result.out.endsWith(".sock\n"), result.out.constData());
-    QCOMPARE(result.out.count('\n'), 1);
+    QVERIFY2(result.out.contains(".sock\nlock:line: "), result.out.constData()); // the next holder follows
+    QCOMPARE(result.out.count('\n'), 2);
     QCOMPARE(result.err.count('\n'), 1);
 }
 

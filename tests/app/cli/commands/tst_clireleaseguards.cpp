@@ -29,7 +29,7 @@ private Q_SLOTS:
     void eachKeyOfAMultiKeyLockCanBeRestored();
     void aDryRunKnowsTheLimit();
     void whatCannotComeBackIsSaid();
-    void whatCannotComeBackWantsAYesOfItsOwn();
+    void whatCannotComeBackIsNamedAboveTheQuestion();
     void theReportIsWrittenOnIntoALog();
     void theReportIsWrittenIntoAPipe();
     void withoutAPlaceForTheReportNothingIsReleased();
@@ -65,7 +65,7 @@ int CliReleaseGuardsTest::answerYes(const QStringList& options, const std::funct
     if (!terminal.waitFor("Type yes"))
         return -1;
     meanwhile();
-    terminal.type("yes\nyes\n"); // what cannot be put back asks twice
+    terminal.type("yes\n");
     return CliFixture::finish(*process).status;
 }
 
@@ -81,16 +81,16 @@ void CliReleaseGuardsTest::aYesIsForTheHolderThatWasNamed()
 void CliReleaseGuardsTest::theQuestionStandsBesideItsLock()
 {
     m_cli->ask({ "SET", "lock:a", "1" }); // a shared token, which gets a warning
-    for (const int rows : { 14, 24, 100 }) {
+    for (const int rows : { 14, 24 }) {
         PseudoTerminal terminal(rows == 24 ? 40 : 80, rows);
         const QStringList words { QStringLiteral("force-release"), QStringLiteral("lock:a"),
             QStringLiteral("--any-token") };
         const auto process = terminal.start(cliPath(), words + because, m_cli->environment());
         QVERIFY(terminal.waitFor("Type yes"));
 
-        for (const char* text : { "lock:a: to be released", "Verdict", "Holder", "Warning" })
+        for (const char* text : { "lock:a: to be released", "Holder", "Warning" })
             QVERIFY2(terminal.waitForScreen(QString::fromLatin1(text)), terminal.output().constData());
-        QCOMPARE(terminal.output().count("Verdict"), rows == 100 ? 1 : 2);
+        QCOMPARE(terminal.output().count("to be released"), 1);
         terminal.type("no\n");
         QCOMPARE(CliFixture::finish(*process).status, 1);
     }
@@ -245,7 +245,7 @@ void CliReleaseGuardsTest::whatCannotComeBackIsSaid()
     QVERIFY(m_cli->run({ QStringLiteral("audit") }).out.contains("cannot be restored"));
 }
 
-void CliReleaseGuardsTest::whatCannotComeBackWantsAYesOfItsOwn()
+void CliReleaseGuardsTest::whatCannotComeBackIsNamedAboveTheQuestion()
 {
     m_cli->ask({ "SET", "lock:a", largeValue(), "PX", "60000" });
     PseudoTerminal terminal(200, 50);
@@ -253,7 +253,7 @@ void CliReleaseGuardsTest::whatCannotComeBackWantsAYesOfItsOwn()
         QStringList { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token") }
             + because,
         m_cli->environment());
-    QVERIFY(terminal.waitFor("Release it anyway?"));
+    QVERIFY(terminal.waitFor("Type yes") && terminal.output().contains("cannot be undone"));
     terminal.type("no\n");
     QCOMPARE(CliFixture::finish(*process).status, 1);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));

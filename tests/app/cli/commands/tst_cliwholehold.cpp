@@ -87,7 +87,9 @@ int CliWholeHoldTest::confirm(const QByteArray& selection, const std::function<v
     }
 
     meanwhile();
-    terminal.type("yes\nyes\nyes\n"); // each warning needs a confirmation of its own
+    // A batch asks for its count, and a hold that was written asks again.
+    const QByteArray answer = terminal.output().sliced(terminal.output().lastIndexOf("Type ")).split(' ').at(1);
+    terminal.type(QByteArray(answer).replace(':', "") + "\nyes\n");
     return CliFixture::finish(*process).status;
 }
 

@@ -201,8 +201,6 @@ void ReleaseEvidenceTest::readerThatJoinsDuringThePreviewIsNoNextHolder()
     const QString line
         = QString::fromUtf8(QByteArray("force-release lock:shared --reason test --expect-token " + first));
     const auto process = terminal.start(cliPath(), line.split(u' '), m_cli->environment());
-    QVERIFY2(terminal.waitFor("Release it anyway? Type yes"), terminal.output().constData());
-    terminal.type("yes\n");
     QVERIFY2(terminal.waitFor(". Type yes"), terminal.output().constData());
 
     join(client + "2");

@@ -66,13 +66,14 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
     Dialogue dialogue;
     qsizetype answers = 0;
     const auto hasEnded = [&process] { return process->state() == QProcess::NotRunning; };
-    const auto isAsked = [&] { return terminal.waitFor({}) && terminal.output().count("Type yes") > answers; };
+    const auto isAsked = [&] { return terminal.waitFor({}) && terminal.output().count("Type ") > answers; };
     while (waitWithoutSleeping([&] { return isAsked() || hasEnded(); }) && !hasEnded()) {
         if (answers++ == 0 && meanwhile)
             meanwhile();
         const bool isFurther = terminal.output().count(furtherQuestion) > dialogue.furtherQuestions;
         dialogue.furtherQuestions += isFurther ? 1 : 0;
-        terminal.type((isFurther ? further : QByteArray("yes")) + '\n');
+        const QByteArray first = terminal.output().contains("Type 100 ") ? "100" : "yes";
+        terminal.type((isFurther ? further : first) + '\n');
     }
     dialogue.status = CliFixture::finish(*process).status;
     dialogue.output = terminal.waitFor({}) ? terminal.output() : QByteArray();
@@ -172,7 +173,9 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
     connect(&watchdog, &QTimer::timeout, this, [&] { m_client->run(renewal); });
     watchdog.start(5);
     const Dialogue dialogue = release("lock:a --any-token", "yes", [&] { m_client->run(renewal); });
-    QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 1, dialogue.output.constData());
+    // The first further question is the last one only if two reads have found a renewal by then.
+    const bool isAskedFinitely = dialogue.furtherQuestions == 1 || dialogue.furtherQuestions == 2;
+    QVERIFY2(dialogue.status == 0 && isAskedFinitely, dialogue.output.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), "0");
 }
 
@@ -208,7 +211,7 @@ void RepeatedTokensTest::batchSharesItsConnections()
         repeatingWorkers.front().beginNextJob(*m_client, "lock:1");
     });
     QVERIFY2(dialogue.status == 1 && dialogue.furtherQuestions == 1, dialogue.output.constData());
-    QCOMPARE(m_cli->ask({ "KEYS", "*" }), "lock:1");
+    QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), locks);
     QVERIFY2(connections < 10, QByteArray::number(connections).constData());
 }
 
