@@ -320,10 +320,8 @@ private:
 ForceReleaseCommand::ForceReleaseCommand()
     : Command({ "force-release", CommandGroup::OthersLocks, Argument::Words, "KEY... | --match GLOB | --filter TEXT",
         Cli::tr("force-release another client's locks"),
-        { { QStringLiteral("lockscope-cli force-release lock:orders:42"),
-              Cli::tr("on a terminal: preview the holder, ask for the reason, and release that hold") },
-            { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
-                Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
+        { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
+              Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks held by a failed host") } } })
 {
@@ -343,7 +341,9 @@ ForceReleaseCommand::ForceReleaseCommand()
                 "keys, or once per key"),
         expiries(m_expectDeadlines), true });
     add({ "only-named", "", Cli::tr("do not include the other keys of a multi-key lock"), flag(m_isOnlyNamed) });
-    add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
+    add({ "any-token", "",
+        Cli::tr("release regardless of the holder; on a terminal, a KEY alone releases the previewed hold"),
+        flag(m_anyToken) });
     Option reason = reasonOption(invocation());
     reason.summary = Cli::tr("reason, recorded in the audit log; required with --yes, and otherwise asked for");
     add(std::move(reason));

@@ -491,8 +491,10 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
         : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
+    // A preview has already said what happens to the holders.
+    if (review.targetCount() > 1 && shown != PlanDetail::Brief)
+        question = Cli::tr("%1: %2 locks.").arg(act).arg(review.targetCount());
     if (review.count() == 1 && review.targetCount() == 1) {
-        // The full preview has already said what happens to the holder.
         const QString key = displayText(review.at(0).seen.key);
         question = shown != PlanDetail::Brief && review.at(0).impact
             ? Cli::tr("%1: 1 lock (%2).").arg(act, key)

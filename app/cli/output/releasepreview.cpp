@@ -2,6 +2,7 @@
 #include "cli/output/releasepreview.h"
 
 #include "assessment/card/cardsentences.h"
+#include "assessment/holdage.h"
 #include "assessment/holdertext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -115,12 +116,13 @@ QString previewedHolderRows(const ReleaseReview& review, const ImpactCard& descr
     return previewRow(label, name, style, tone) + previewRow({}, state, style, tone);
 }
 
-QString previewedAgeRow(const ReleaseReview& review, const LockCard& card, const TerminalStyle& style)
+QString previewedAgeRow(const ReleaseReview& review, const ImpactCard& described, const TerminalStyle& style)
 {
     const LockInspection hold = describeHolder(review.at(0).found, review.targetsAt(0).constFirst().expectedToken);
     const QString ttl = hold.ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(hold.ttlMs));
-    const CardValue& age = card.fact(CardFact::HeldFor);
-    if (!isKnownFact(age))
+    const CardValue& age = described.card.fact(CardFact::HeldFor);
+    const FactSheet& sheet = described.sheet;
+    if (!isKnownFact(age) || !sheet.hold || !shownAgeOf(*sheet.hold, sheet.takenAt).isKnown())
         return previewRow(cardFactLabel(CardFact::Ttl), hold.ttlMs < 0 ? Cli::tr("none") : ttl, style);
     return previewRow(cardFactLabel(CardFact::HeldFor),
         joinedPreviewParts({ age.text, hold.ttlMs < 0 ? ttl : Cli::tr("TTL %1").arg(ttl) }), style);
@@ -138,7 +140,7 @@ QString previewOfLock(const ReleaseReview& review, const TerminalStyle& style)
     text += previewedHolderRows(review, described, style);
     if (isKnownFact(card.fact(CardFact::Waiters)))
         text += previewRow(cardFactLabel(CardFact::Waiters), cardWaitersText(card), style);
-    return text + previewedAgeRow(review, card, style);
+    return text + previewedAgeRow(review, described, style);
 }
 
 QString previewOfHolder(

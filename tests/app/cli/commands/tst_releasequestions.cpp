@@ -28,6 +28,13 @@ public:
     {
     }
 
+    ~AskedRelease()
+    {
+        m_process->kill();
+        m_process->waitForFinished();
+    }
+    Q_DISABLE_COPY_MOVE(AskedRelease)
+
     /// The output since the last answer, up to the next prompt. Empty if the command has ended instead.
     QString nextQuestion()
     {
@@ -293,6 +300,12 @@ void ReleaseQuestionsTest::aPreviewHasTenLines()
 
     QVERIFY(AskedRelease(*m_cli, "lock:orders --reason test --verbose").nextQuestion().contains(u"Fencing"));
     QVERIFY(run("force-release lock:orders --any-token --dry-run").out.contains("Fencing"));
+
+    // Nothing dates a lock that is in use.
+    m_cli->ask({ "ACL", "SETUSER", "default", "-object" });
+    holdLocks(1);
+    const QString undated = AskedRelease(*m_cli, "lock:0 --reason test").nextQuestion();
+    QVERIFY2(undated.contains(u"  TTL ") && !undated.contains(u"Held for"), qPrintable(undated));
 }
 
 void ReleaseQuestionsTest::aBatchIsPreviewedByHolder()
