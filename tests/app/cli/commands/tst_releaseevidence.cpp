@@ -14,6 +14,8 @@
 #include <QJsonArray>
 #include <QTest>
 
+#include <algorithm>
+
 namespace lockscope {
 
 /// What a release says about next holders, missing keys and counters agrees with what happened on the server.
@@ -131,8 +133,11 @@ void ReleaseEvidenceTest::batchTellsItsLocksApart()
     const BriefHolder waiter(socket(), wanted);
 
     const QByteArrayList lines = release("--match lock:* --watch-after 3s").trimmed().split('\n');
-    QCOMPARE(lines.size(), count);
-    for (const QByteArray& line : lines)
+    // The results come first. The locks that nobody has acquired share their lines.
+    const QByteArrayList nextHolders = lines.mid(count);
+    const auto namesNextHolder = [](const QByteArray& line) { return line.contains(acquired); };
+    QCOMPARE(std::ranges::count_if(nextHolders, namesNextHolder), wanted.size());
+    for (const QByteArray& line : nextHolders)
         QVERIFY2(line.contains(acquired) == line.startsWith("lock:wanted:"), line.constData());
     QVERIFY(infoNumber(m_cli->ask({ "INFO", "stats" }), "total_connections_received") < 20);
 }
