@@ -652,6 +652,13 @@
             <numerusform>left out: %n matching possible locks that are probably data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Each of %n locks</source>
+        <translation>
+            <numerusform>%n lock</numerusform>
+            <numerusform>Each of %n locks</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>

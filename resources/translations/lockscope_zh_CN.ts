@@ -7013,10 +7013,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>强制释放其他客户端的锁</translation>
     </message>
     <message>
-        <source>release regardless of the holder</source>
-        <translation>无论持有者是谁，一律释放</translation>
-    </message>
-    <message>
         <source>incident ticket, recorded in the audit log</source>
         <translation>故障工单，将记入审计日志</translation>
     </message>
@@ -8786,10 +8782,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>force-release 需要指定 KEY、--match GLOB 或 --filter TEXT 中的一项</translation>
     </message>
     <message>
-        <source>nothing was done, because your input did not match the confirmation text</source>
-        <translation>输入的内容与确认文本不符，未执行任何操作</translation>
-    </message>
-    <message>
         <source>no matching locks were held in the recorded period</source>
         <translation>录制的时间段内没有匹配的持锁记录</translation>
     </message>
@@ -10455,6 +10447,96 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 matching (among the filter&apos;s keys: %2)</source>
         <translation>%1 个匹配（在筛选条件指定的键中：%2）</translation>
+    </message>
+    <message>
+        <source>release regardless of the holder; on a terminal, a KEY alone releases the previewed hold</source>
+        <translation>无论持有者是谁，一律释放；在终端中，只指定 KEY 即释放预览中的那次持有</translation>
+    </message>
+    <message>
+        <source>reason, recorded in the audit log; required with --yes, and otherwise asked for</source>
+        <translation>原因，将记入审计日志；使用 --yes 时必须提供，否则会提示输入</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm: </source>
+        <translation>请输入 %1 以确认：</translation>
+    </message>
+    <message>
+        <source>%1: %2 locks.</source>
+        <translation>%1：%2 个锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each of %n locks</source>
+        <translation>
+            <numerusform>%n 个锁中的每一个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 of %3 masters</source>
+        <translation>%1（%3 个主节点中的 %2 个）</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%1（涉及 %2）</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holders: %3</source>
+        <translation>%2 个持有者中的 %1 个：%3</translation>
+    </message>
+    <message>
+        <source>unknown, with token %1</source>
+        <translation>未知，令牌为 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Unknown holder</source>
+        <translation>未知持有者</translation>
+    </message>
+    <message>
+        <source>Selected locks, by holder:</source>
+        <translation>所选的锁（按持有者分组）：</translation>
+    </message>
+    <message>
+        <source>The holder is not notified and keeps running.</source>
+        <translation>持有者不会收到通知，并会继续运行。</translation>
+    </message>
+    <message>
+        <source>Afterwards, %1.</source>
+        <translation>释放后，%1。</translation>
+    </message>
+    <message>
+        <source>%1: Lockscope cannot tell further renewals from new holds, so your answer also covers whatever these holders write to the selected locks from now on.</source>
+        <translation>%1：Lockscope 无法区分后续的续期和新的持有，因此你的回答也涵盖这些持有者此后对所选锁的所有写入。</translation>
+    </message>
+    <message>
+        <source>Reason, for the audit log: </source>
+        <translation>原因（记入审计日志）：</translation>
+    </message>
+    <message>
+        <source>nothing was done, because you gave no reason</source>
+        <translation>未执行任何操作，因为你没有提供原因</translation>
+    </message>
+    <message>
+        <source>These holders may have begun other jobs. Continue anyway? Type yes: </source>
+        <translation>这些持有者可能已开始其他任务。仍要继续吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>nothing was done, because you did not type %1</source>
+        <translation>未执行任何操作，因为你没有输入 %1</translation>
     </message>
 </context>
 <context>
@@ -19782,6 +19864,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Recommendation: first check that this key is a lock.</source>
         <translation>建议：先确认此键是锁。</translation>
     </message>
+    <message>
+        <source>Recommendation: release one lock to break the cycle, if it persists.</source>
+        <translation>建议：如果循环仍然存在，释放其中一个锁以打破循环。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::MonitorControl</name>
@@ -22804,6 +22890,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Silent holders may still be running, and are not notified.</source>
         <translation>无活动的持有者可能仍在运行，且不会收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
