@@ -50,9 +50,19 @@ struct Selection {
 
 Status lookAtLocks(Session& session, LockRelease& release)
 {
+    QList<qsizetype> pending;
     for (qsizetype i = 0; i < release.review().count(); ++i) {
         if (release.review().at(i).look == ReleaseCandidate::Look::Pending)
-            release.lookAt(i);
+            pending += i;
+    }
+
+    // A reply that waits behind thousands of others misdates the lock's expiry, which would later pass for a renewal.
+    const bool needsPacing = pending.size() > LockRelease::mostWeighed && pending.size() == release.review().count();
+    if (needsPacing) {
+        release.lookAtAll();
+    } else {
+        for (const qsizetype index : std::as_const(pending))
+            release.lookAt(index);
     }
     if (!awaitRelease(session, release, [&] { return release.review().allLooked(); }))
         return fail(ErrorKind::Cancelled);

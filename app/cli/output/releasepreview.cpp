@@ -12,7 +12,6 @@
 #include "cli/output/locktext.h"
 #include "cli/output/releaseplan.h"
 #include "cli/output/texttable.h"
-#include "operations/inspect/holderselection.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/cautiontext.h"
 #include "reports/impactcard.h"
