@@ -134,7 +134,8 @@ lockscope_quick_set(tst_plantedsecrets ONLY)
 lockscope_quick_set(tst_releaseevidence EXCEPT briefHolderIsNoticed:... batchTellsItsLocksApart:...)
 lockscope_quick_set(tst_releaseinvariants EXCEPT bulkSelectionSamplesLikeList ttlChangeIsUndoneForTheSameHoldOnly:...)
 lockscope_quick_set(tst_releasescope EXCEPT renewedValueIsTheSameHold:... allCopiesOfALockAreReleased:...)
-lockscope_quick_set(tst_repeatedtokens EXCEPT laterHoldSurvivesAtEveryPosition)
+lockscope_quick_set(tst_repeatedtokens EXCEPT laterHoldSurvivesAtEveryPosition laterHoldSurvivesAFailover
+    laterHoldSurvivesAMovedSlot holdThatBeginsDuringTheFurtherQuestionSurvives)
 lockscope_quick_set(tst_watchboard EXCEPT coloursAreLeftOut:... onlyWhatChangedIsSent)
 
 # The core.

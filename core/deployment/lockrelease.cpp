@@ -37,13 +37,6 @@ bool areAmongConfirmed(const QList<ForceReleaseTarget>& targets, const QList<For
     return matched == targets.size();
 }
 
-/// The holders that need a further confirmation, although other holders of their lock would be released.
-qsizetype countHeldBack(const QList<ForceReleaseTarget>& targets)
-{
-    return std::ranges::count_if(
-        targets, [](const ForceReleaseTarget& target) { return target.guard && target.guard->needsConfirmation(); });
-}
-
 bool hasUnknownEnd(const ReleaseCandidate& candidate)
 {
     return candidate.result && candidate.result->outcome == ReleaseOutcome::OutcomeUnknown;
@@ -258,9 +251,9 @@ void LockRelease::onLooked(qsizetype index)
         m_step = Step::Deciding;
         const QList<ForceReleaseTarget> targets = m_review.targets();
         const bool maySkip = m_options.isBulk && m_review.count() > 1 && !targets.isEmpty();
-        const bool isComplete
-            = targets.size() == m_confirmed.size() && countHeldBack(targets) == countHeldBack(m_confirmed);
-        if ((maySkip || isComplete) && areAmongConfirmed(targets, m_confirmed)) {
+        const bool isComplete = targets.size() == m_confirmed.size();
+        const bool needsAnswer = !m_review.unconfirmedWrites().isEmpty();
+        if (!needsAnswer && (maySkip || isComplete) && areAmongConfirmed(targets, m_confirmed)) {
             m_confirmed = targets;
             return send();
         }
@@ -334,6 +327,12 @@ void LockRelease::confirm(const Order& order)
 {
     if (m_step != Step::Deciding || !m_deployment || !m_review.isReady(order.reason))
         return;
+    // The operator may have just learned that the holder is alive, so its other locks wait for the answer too.
+    if (!m_review.unconfirmedWrites().isEmpty()) {
+        m_differs = true;
+        Q_EMIT changed();
+        return;
+    }
     prepareFollow();
     m_order = order;
     m_differs = false;
@@ -346,7 +345,8 @@ void LockRelease::confirm(const Order& order)
         const bool isBlind = (!candidate.seen.hasToken && m_review.aim() != ReleaseAim::Whoever)
             || m_review.act().act == LockAct::KillConnection;
         // The reads of a large batch are always old. The check before each release protects those locks.
-        const bool mayBeWritten = candidate.found.writes.isKnown() && m_review.needsFollowing(i);
+        const bool mayBeWritten
+            = candidate.found.writes.state != KeyWrites::State::Unasked && m_review.needsFollowing(i);
         const bool isOutdated = m_options.isWatched && !isLargeBulk() && (candidate.isStale(now) || mayBeWritten);
         if ((isBlind || isOutdated) && m_review.forecast(i).isSent())
             unsure.append(i);

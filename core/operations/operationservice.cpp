@@ -263,7 +263,8 @@ void OperationService::assess(const InspectRequest& request, Completion<ReleaseI
             return completion.finish(std::move(impact));
         if (m_addEvidence)
             m_addEvidence(*impact);
-        m_guards.countWrites(request.watch,
+        const QString node = impact->seen.node;
+        m_guards.countWrites(request.watch, node,
             [impact = std::move(*impact), completion = std::move(completion)](const KeyWrites& writes) mutable {
                 impact.seen.writes = writes;
                 completion.finish(std::move(impact));

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
+#include <QRandomGenerator>
 #include <QTimer>
 
 #include <array>
@@ -25,6 +26,7 @@ struct RepeatingWorker {
     /// Words in the successive requests that read the hold for its preview. No scan sends the first one.
     const char* previewRead = "STRLEN";
 
+    [[nodiscard]] bool isExclusive() const { return *otherJoins == '\0'; }
     /// Returns the number in the last reply.
     qint64 run(BlockingClient& client, const char* commands, const QByteArray& key, int ttlSeconds = 600) const
     {
@@ -71,7 +73,20 @@ inline constexpr std::array repeatingWorkers {
         "HDEL KEY OTHER;DEL {KEY}:OTHER:rwlock_timeout:1", "STRLEN;rwlock_timeout:1" },
     RepeatingWorker { "member of a set", "11@web-1", "SADD KEY TOKEN", "SREM KEY TOKEN", "SISMEMBER KEY TOKEN",
         "SADD KEY 12@web-2", "SREM KEY 12@web-2" },
+    // python-redis-lock and walrus make one random token for each lock object.
+    RepeatingWorker { "lock object", "k3Jd9XbQ7mZp2LwR8sTf5VnA", "SET KEY TOKEN NX", "DEL KEY", "EXISTS KEY" },
+    RepeatingWorker { "lock object with a TTL", "5c1e9b7a-42d3-4f86-b0a9-e7d31c68f254", "SET KEY TOKEN NX EX TTL",
+        "DEL KEY", "EXISTS KEY" },
 };
+
+[[nodiscard]] inline const RepeatingWorker& anyExclusiveWorker(QRandomGenerator& random)
+{
+    while (true) {
+        const RepeatingWorker& worker = repeatingWorkers.at(random.bounded(quint32(repeatingWorkers.size())));
+        if (worker.isExclusive())
+            return worker;
+    }
+}
 
 /// Like QTest::qWaitFor(), which sleeps between its looks and would delay every request that passes a TcpProxy.
 template <typename Condition> [[nodiscard]] bool waitWithoutSleeping(Condition isMet)

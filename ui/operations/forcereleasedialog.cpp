@@ -548,7 +548,7 @@ QString ForceReleaseDialog::missing() const
         return tr("Select the connection to close");
     if (ReleaseHeading::statesHolderChange(review()))
         return {};
-    if (m_tally.locks == 0 && !review().unconfirmedWrites().isEmpty())
+    if (!review().unconfirmedWrites().isEmpty())
         return tr("Acknowledge the warning above first");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
@@ -578,7 +578,8 @@ void ForceReleaseDialog::refreshButtons()
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);
     m_releaseButton->setText(isRelease ? releaseButtonText() : actEffect(review().act().act, review().act().ttlMs));
-    const bool hasTargets = m_tally.isAllRead && m_tally.locks > 0 && !m_tally.lacksYes;
+    const bool isAnswered = !m_tally.lacksYes && review().unconfirmedWrites().isEmpty();
+    const bool hasTargets = m_tally.isAllRead && m_tally.locks > 0 && isAnswered;
     const bool isFilledIn = !m_form->order().reason.trimmed().isEmpty() && m_form->isConfirmed();
     m_releaseButton->setEnabled(open && m_refusal.isEmpty() && hasTargets && isFilledIn);
     m_releaseButton->setToolTip(m_refusal.isEmpty() ? tr("Confirm (Ctrl+Enter)") : m_refusal);

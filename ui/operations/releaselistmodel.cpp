@@ -74,7 +74,7 @@ QString listedStateWord(const ReleaseReview& review, qsizetype lock, bool isStal
     if (candidate.excluded)
         return uncheckedText(review.holders().riskAt(lock));
     if (review.unconfirmedWriteAt(lock))
-        return ReleaseListModel::tr("renewed or acquired again");
+        return ReleaseListModel::tr("may be a new hold");
     const bool isRefused
         = candidate.look == ReleaseCandidate::Look::Same && review.forecast(lock).outcome == ReleaseOutcome::Refused;
     return isRefused ? ReleaseListModel::tr("cannot be released") : lookWord(candidate, isStale);

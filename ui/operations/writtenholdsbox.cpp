@@ -26,7 +26,7 @@ QString writtenHoldsText(const ReleaseReview& review, const QList<qsizetype>& lo
         lines += WrittenHoldsBox::tr("%1: %2.").arg(displayText(review.at(lock).seen.key, longestKey), what);
     }
     if (locks.size() > mostNamed)
-        lines += WrittenHoldsBox::tr("Other locks that were renewed or acquired again: %L1")
+        lines += WrittenHoldsBox::tr("Other locks that may have been renewed or acquired again: %L1")
                      .arg(locks.size() - mostNamed);
     return lines.join(u'\n');
 }

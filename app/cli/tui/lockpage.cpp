@@ -30,6 +30,25 @@ QList<LockAnswer> counterAnswers(const ReleaseReview& review)
     return { { Cli::tr("Counters"), note.text, note.isWarning ? TextStyle::Warning : TextStyle::Plain } };
 }
 
+QList<ReleaseCaution> cautionKindsOfPage(const ReleaseReview& review)
+{
+    QList<ReleaseCaution> cautions;
+    for (const ReleaseCaution caution : releaseCautions) {
+        if (!review.cautions(caution).isEmpty())
+            cautions += caution;
+    }
+    return cautions;
+}
+
+/// One for each kind of caution, however many locks it applies to.
+QString cautionParagraphs(const ReleaseReview& review)
+{
+    QString text;
+    for (const ReleaseCaution caution : cautionKindsOfPage(review))
+        text += cautionText(caution, review.cautions(caution)) + u'\n';
+    return text;
+}
+
 QStringList wrappedLines(const QString& text, int width)
 {
     QStringList lines;
@@ -151,8 +170,6 @@ void LockPage::onChanged()
         stopAsking(whyNot());
     if (m_isWanted && m_release->review().allLooked())
         begin();
-    if (m_question == Question::Caution && !nextCaution())
-        ask(); // a later look has settled it
     const bool wasHeldBack = isDeciding && m_release->differs() && std::exchange(m_isConfirmed, false);
     if (wasHeldBack && !m_release->review().unconfirmedWrites().isEmpty())
         confirmOrAskAgain();
@@ -210,16 +227,6 @@ void LockPage::begin()
     }
 }
 
-std::optional<ReleaseCaution> LockPage::nextCaution() const
-{
-    const ReleaseReview review = offered();
-    for (const ReleaseCaution caution : releaseCautions) {
-        if (!review.isAccepted(caution) && !review.cautions(caution).isEmpty())
-            return caution;
-    }
-    return {};
-}
-
 bool LockPage::selectHolders(const TerminalInput& input)
 {
     if (!m_release || m_batches || m_release->step() != LockRelease::Step::Deciding
@@ -261,12 +268,9 @@ void LockPage::ask()
     m_line = LineEditor();
     m_message.clear();
     const WriteAccess access = m_deployment->writeAccess();
-    if (nextCaution())
-        m_question = Question::Caution;
-    else if (access.needsArming() && !access.isArmed(SystemClock::instance().now()))
-        m_question = Question::Arm;
-    else
-        m_question = Question::Confirm;
+    const bool isLocked = access.needsArming() && !access.isArmed(SystemClock::instance().now());
+    m_question = isLocked ? Question::Arm : Question::Confirm;
+    m_cautions = cautionKindsOfPage(offered());
 
     // Writes may have been enabled only now.
     m_release->prepareFollow();
@@ -280,14 +284,11 @@ QString LockPage::questionText() const
         break;
     case Question::Reason:
         return Cli::tr("Reason for the release (recorded in the audit log): ");
-    case Question::Caution:
-        return cautionText(*nextCaution(), review.cautions(*nextCaution())) + QLatin1Char(' ')
-            + Cli::tr("Release it anyway? Type yes: ");
     case Question::Arm:
     case Question::ArmForRestore:
         return Cli::tr("PRODUCTION is read-only. Enable writes for one minute? Type yes: ");
     case Question::Confirm:
-        return confirmationOf(review, m_deployment->writeAccess().environment).question;
+        return cautionParagraphs(review) + confirmationOf(review, m_deployment->writeAccess().environment).question;
     case Question::Written:
         return writtenHoldsQuestion(m_release->review(), m_written);
     case Question::Restore:
@@ -324,8 +325,6 @@ void LockPage::answer(const QString& text)
         m_reason = typed;
         return ask();
     }
-    if (m_question == Question::Written)
-        return answerWritten(typed == u"yes");
     const QByteArray expected = m_question == Question::Confirm
         ? confirmationOf(offered(), m_deployment->writeAccess().environment).expected
         : QByteArray("yes");
@@ -337,12 +336,18 @@ void LockPage::answer(const QString& text)
         m_question = Question::None;
         return restore();
     }
-    if (m_question == Question::Caution) {
-        m_release->decide([caution = *nextCaution()](ReleaseReview& review) { review.accept(caution, true); });
-        return ask();
-    }
-    if (nextCaution())
-        return ask(); // a later look has found it
+
+    m_release->decide([this](ReleaseReview& review) {
+        for (const ReleaseCaution caution : std::as_const(m_cautions))
+            review.accept(caution, true);
+        if (m_question == Question::Written)
+            review.answerWrites(m_written, true);
+    });
+    // The change may have left nothing to release, which ends the questions.
+    if (m_question == Question::None)
+        return;
+    if (offered().lacksYes())
+        return ask(); // a read has found another caution while the question stood
     confirmOrAskAgain();
 }
 
@@ -358,17 +363,6 @@ void LockPage::confirmOrAskAgain()
     m_lastReason = m_reason;
     m_release->confirm({ m_reason, {}, m_batches ? batchLocksPerSecond : 0 });
     m_isConfirmed = m_release->step() == LockRelease::Step::Checking;
-}
-
-void LockPage::answerWritten(bool isConfirmed)
-{
-    if (!isConfirmed && !m_batches)
-        return stopAsking(Cli::tr("Canceled. Nothing was changed."));
-
-    m_release->decide([this, isConfirmed](ReleaseReview& review) { review.answerWrites(m_written, isConfirmed); });
-    // Declining may have left nothing to release, which ends the questions.
-    if (m_question == Question::Written)
-        confirmOrAskAgain();
 }
 
 bool LockPage::take(const TerminalInput& input)

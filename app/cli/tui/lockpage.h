@@ -39,7 +39,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, Written, ArmForRestore, Restore };
+    enum class Question : quint8 { None, Reason, Arm, Confirm, Written, ArmForRestore, Restore };
 
     void startRelease(ReleaseReview review);
     [[nodiscard]] bool isDone() const;
@@ -52,7 +52,6 @@ private:
     void ask();
     void answer(const QString& text);
     void confirmOrAskAgain();
-    void answerWritten(bool isConfirmed);
     /// What the questions are about: the review, including the holds that will need a further confirmation.
     [[nodiscard]] ReleaseReview offered() const { return m_release->review().withWritesConfirmed(); }
     void arm();
@@ -63,7 +62,6 @@ private:
     void onChanged();
     void findSimilarIfMissing();
     [[nodiscard]] QString whyNot() const;
-    [[nodiscard]] std::optional<ReleaseCaution> nextCaution() const;
     [[nodiscard]] QString questionText() const;
     [[nodiscard]] QList<LockAnswer> answers(SteadyTime now, qint64 nowMs) const;
     [[nodiscard]] int drawBottom(Terminal& terminal);
@@ -77,6 +75,7 @@ private:
     bool m_isWanted = false; ///< its end, as soon as it is read
     bool m_isConfirmed = false; ///< the last read before the release is awaited
     QList<qsizetype> m_written; ///< the locks that Question::Written is about
+    QList<ReleaseCaution> m_cautions; ///< that were there when Question::Confirm was asked
     Question m_question = Question::None;
     LineEditor m_line;
     HolderList m_holders;

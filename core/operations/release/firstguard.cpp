@@ -17,10 +17,10 @@ HoldGuard::OnWrite onWriteOf(const ReleaseCandidate& candidate, const QByteArray
 
     // No confirmation can prove that a later hold matches the filter.
     const bool isProofNeeded = needsContinuity(candidate) && !isExpectedToRenew(candidate);
-    const bool canRepeat = candidate.canRepeat(token);
-    if (isPreviewed && canRepeat && !isProofNeeded)
+    if (isPreviewed && !isProofNeeded)
         return OnWrite::Ask;
 
+    const bool canRepeat = candidate.canRepeat(token);
     const bool isOwnHold = !canRepeat && (!candidate.condition || !candidate.tokenParts.isEmpty()) && !isProofNeeded;
     const bool storesTime = storedMsOf(candidate.found.holders, token) > 0;
     return isOwnHold || (isExpectedToRenew(candidate) && !storesTime) ? OnWrite::Ignore : OnWrite::Refuse;

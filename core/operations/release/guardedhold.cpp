@@ -17,6 +17,10 @@ namespace {
 
 /// Between two reads that come in quick succession, the TTL of a holder that did nothing differs by less.
 constexpr qint64 otherHolderToleranceMs = 100;
+/// A shorter pause between two writes says nothing about a holder's pace, because of delays on the way.
+constexpr auto shortestSteadyPause = std::chrono::seconds(1);
+/// For a hold whose first write has yet to be seen.
+constexpr SteadyTime::duration assumedRenewalPause = std::chrono::seconds(2);
 
 SteadyTime deadlineAfterRead(const LockInspection& lock, qint64 ttlMs)
 {
@@ -89,11 +93,59 @@ bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QB
     return wasKeyWrittenByHolder(guard, lock, token);
 }
 
+bool isPreviewGuard(const HoldGuard& guard)
+{
+    return guard.onWrite == HoldGuard::OnWrite::Ask || guard.onWrite == HoldGuard::OnWrite::Accept;
+}
+
 /// Without a stored time, only the detection of writes tells apart two holds that expire at about the same time.
 bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock)
 {
-    return guard.onWrite == HoldGuard::OnWrite::Ask && lock.writes.state == KeyWrites::State::Lost
-        && guard.storedMs == 0;
+    // With `needsWatch`, the last check refuses the action.
+    const bool hasNoOtherCheck = guard.onWrite == HoldGuard::OnWrite::Refuse && lock.ttlMs < 0 && !guard.needsWatch;
+    return lock.writes.state == KeyWrites::State::Lost && guard.storedMs == 0
+        && (isPreviewGuard(guard) || hasNoOtherCheck);
+}
+
+/// Whether the writes since the guard's last read are more than renewals would explain. A new hold takes two writes, a
+/// release and an acquisition, whereas renewals come one by one, at a steady pace.
+bool exceedsRenewals(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    const bool hasOtherHolders = lock.holders.size() > 1 || guard.holders.size() > 1;
+    if (!lock.writes.isKnown() || lock.writes.count <= guard.writes || hasOtherHolders)
+        return false;
+    const bool hasNothingToRenew = lock.type == "string" && lock.ttlMs < 0 && lock.token == token;
+    if (hasNothingToRenew)
+        return true;
+    if (lock.writes.lastAt == unknownTime || guard.readAt == unknownTime)
+        return false;
+
+    // The holder renews at most once in the time for which it has been quiet.
+    const auto quiet = guard.writtenAt == unknownTime ? assumedRenewalPause : guard.readAt - guard.writtenAt;
+    const qint64 pauses = lock.writes.count - guard.writes - 1;
+    return pauses > 0 && quiet >= shortestSteadyPause && (lock.writes.lastAt - guard.readAt) / pauses < quiet;
+}
+
+/// Updates what `guard` says about writes, but not yet its description of the hold. Returns whether the read shows one.
+bool noteHoldWrites(HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    using OnWrite = HoldGuard::OnWrite;
+    const bool isWritten = guard.onWrite != OnWrite::Ignore && wasHoldWritten(guard, lock, token);
+    const bool isNewlyLost = !guard.isWatchLost && isBlindAfterLoss(guard, lock);
+    if (!isWritten && !isNewlyLost)
+        return false;
+
+    // The question about the earlier writes may already be on the screen, and its answer must not cover another hold.
+    const bool mayBeNewHold = isNewlyLost || exceedsRenewals(guard, lock, token);
+    guard.isBroken = guard.onWrite == OnWrite::Refuse || (mayBeNewHold && guard.isWritten);
+    // The operator has confirmed only the writes to the holder's other locks.
+    if (mayBeNewHold && guard.onWrite == OnWrite::Accept)
+        guard.onWrite = OnWrite::Ask;
+
+    guard.isWritten = true;
+    guard.isWatchLost = guard.isWatchLost || isNewlyLost;
+    guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
+    return isWritten;
 }
 
 } // namespace
@@ -117,27 +169,29 @@ qint64 storedMsOf(const std::vector<LockHolder>& holders, const QByteArray& toke
     return holder == holders.end() ? 0 : holder->storedMs;
 }
 
+bool isOnSomeMaster(const LockInspection& lock, const QByteArray& token)
+{
+    return std::ranges::any_of(lock.nodes, [&token](const NodeLook& node) {
+        return node.exists && node.hasToken && (node.token == token || node.holders.contains(token));
+    });
+}
+
+bool hasGuardedHold(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    return lock.exists && (mayBeHeldWith(lock, token) || (isPreviewGuard(guard) && isOnSomeMaster(lock, token)));
+}
+
 HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByteArray& token)
 {
-    using OnWrite = HoldGuard::OnWrite;
     if (guard.isBroken)
         return guard;
-    if (!lock.exists || !mayBeHeldWith(lock, token)) {
+    if (!hasGuardedHold(guard, lock, token)) {
         guard.isBroken = true;
         guard.isWritten = false;
         return guard;
     }
 
-    const bool isCompared = guard.onWrite == OnWrite::Refuse || guard.onWrite == OnWrite::Ask;
-    const bool isWritten = isCompared && wasHoldWritten(guard, lock, token);
-    if (isWritten) {
-        guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
-        guard.isWatchLost = false;
-    } else if (!guard.isWritten) {
-        guard.isWatchLost = isBlindAfterLoss(guard, lock);
-    }
-    guard.isWritten = guard.isWritten || isWritten || guard.isWatchLost;
-    guard.isBroken = guard.isWritten && guard.onWrite == OnWrite::Refuse;
+    const bool isWritten = noteHoldWrites(guard, lock, token);
 
     // An unchanged deadline keeps its first reading, so that many small renewals add up.
     const SteadyTime deadline = holdDeadlineOf(lock, token);
@@ -160,14 +214,18 @@ Error guardError(const HoldGuard& guard, SteadyTime now)
                               "token"));
     if (guard.isWatchLost)
         return makeError(ErrorKind::Taken,
-            OperationText::tr("the connection that watched the lock was lost, so the lock may have been renewed or "
-                              "acquired again with the same token"));
-    if (guard.writtenAt == unknownTime)
+            OperationText::tr("Lockscope can no longer watch the lock, for example because of a failover or a lost "
+                              "connection, so the lock may have been renewed or acquired again with the same token"));
+    if (guard.writtenAt == unknownTime && !isPreviewGuard(guard))
         return retakenError();
 
+    // The server also reports a flush of any database, a slot migration, and a write to this name in another database.
+    if (guard.writtenAt == unknownTime)
+        return makeError(ErrorKind::Taken,
+            OperationText::tr("the lock may have been renewed or acquired again with the same token"));
     const auto ago = std::max(std::chrono::round<std::chrono::seconds>(now - guard.writtenAt), std::chrono::seconds(1));
     return makeError(ErrorKind::Taken,
-        OperationText::tr("the lock was renewed or acquired again %1 ago, with the same token")
+        OperationText::tr("the lock may have been renewed or acquired again %1 ago, with the same token")
             .arg(wholeSecondsText(ago)));
 }
 

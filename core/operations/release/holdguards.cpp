@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/holdguards.h"
 
-#include "operations/inspect/holderselection.h"
 #include "operations/inspect/writetracker.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
@@ -73,9 +72,20 @@ struct HoldGuards::Watch {
     QList<QPointer<Connection>> links {}; ///< with a WATCH; one for each reachable master
     KeyWrites watched {}; ///< as far as WATCH has shown them
     bool isSpent = false; ///< an action has taken over the connection
+    WatchUse use = WatchUse::Never; ///< of the last request
+    bool wasCounted = false; ///< a read has been answered with this watch
+    bool hasWatchGap = false; ///< WATCH was not running at some time since that read
+
+    // Of a key with a single master.
+    QString node {}; ///< the master that is observed
+    QPointer<const Connection> readLink {}; ///< to that master
+    qint64 readLinkReconnects = 0; ///< at the first read
+    bool hasLeftMaster = false; ///< a read may have been answered by another server
 
     [[nodiscard]] KeyWrites trackedWrites() const;
     [[nodiscard]] KeyWrites writes() const;
+    void noteMasters(const Masters& masters);
+    void noteRead(const QString& answeringNode);
     void askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps);
     void closeLinks()
     {
@@ -113,11 +123,35 @@ KeyWrites HoldGuards::Watch::trackedWrites() const
 KeyWrites HoldGuards::Watch::writes() const
 {
     KeyWrites all = trackedWrites();
-    if (!all.isKnown())
-        return watched.state > all.state ? watched : all;
+    if (all.isKnown()) {
+        all.count = std::max(all.count, watched.count);
+    } else if (all.state != State::Lost && watched.state > all.state) {
+        // WATCH counts differently, so it serves only where tracking has never run.
+        all = watched;
+        all.state = all.isKnown() && hasWatchGap ? State::Lost : all.state;
+    }
+    return all.isKnown() && hasLeftMaster ? KeyWrites { State::Lost } : all;
+}
 
-    all.count = std::max(all.count, watched.count);
-    return all;
+void HoldGuards::Watch::noteMasters(const Masters& masters)
+{
+    if (masters.size() != 1 || !node.isEmpty())
+        return;
+    node = masters.constFirst()->spec().endpoint().text();
+    readLink = masters.constFirst();
+}
+
+/// A former master can keep its clients for a long time, and then reports no write although its connection is healthy.
+void HoldGuards::Watch::noteRead(const QString& answeringNode)
+{
+    const bool isFirst = !std::exchange(wasCounted, true);
+    if (node.isEmpty())
+        return;
+
+    // A DNS name or a proxy can lead a new connection to another server.
+    const auto reconnects = readLink ? qint64(readLink->traffic().reconnects) : -1;
+    readLinkReconnects = isFirst ? reconnects : readLinkReconnects;
+    hasLeftMaster = hasLeftMaster || answeringNode != node || reconnects != readLinkReconnects;
 }
 
 void HoldGuards::Watch::askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps)
@@ -134,9 +168,10 @@ void HoldGuards::Watch::askLinks(const std::shared_ptr<Watch>& self, const std::
         }
         steps->add();
         link->send({ "MULTI" }, ignore);
-        link->send({ "EXEC" }, [self, steps](const Result<ReplyView>& reply) {
+        link->send({ "EXEC" }, [self, steps, isFirst = !wasCounted](const Result<ReplyView>& reply) {
+            const auto isDenied = [isFirst](const Error& error) { return isFirst && !error.serverCode.isEmpty(); };
             if (!reply)
-                self->watched.state = reply.error().serverCode.isEmpty() ? State::Lost : State::Unavailable;
+                self->watched.state = isDenied(reply.error()) ? State::Unavailable : State::Lost;
             else if (!reply->isArray())
                 ++self->watched.count;
             steps->arrive();
@@ -167,9 +202,24 @@ HoldGuards::~HoldGuards()
 std::shared_ptr<WriteTracker> HoldGuards::trackerOf(const TrackingTicket& ticket, const ConnectionSpec& master)
 {
     std::shared_ptr<WriteTracker>& tracker = m_trackers[ticket][master.endpoint().text()];
-    if (!tracker)
+    // The holds that a lost tracker has served stay lost, but a hold that is selected later gets a new one.
+    const std::shared_ptr<WriteTracker> former = tracker;
+    if (!former || (former->isLost() && !ticket->precedesScan))
         tracker = std::make_shared<WriteTracker>(master, m_gate, m_timeout, ticket->prefixes);
     return tracker;
+}
+
+/// The server buffers the reports for a process that does not read them, so it should send no more than are needed.
+void HoldGuards::narrowScanTracking(const TrackingTicket& ticket)
+{
+    const auto scan = m_trackers.find(m_scanTicket);
+    if (!ticket || !ticket->precedesScan || scan == m_trackers.end() || ticket == m_scanTicket.lock())
+        return;
+
+    m_scanTicket.reset();
+    const Trackers& trackers = m_trackers[ticket] = std::move(m_trackers.extract(scan).mapped());
+    for (const auto& [master, tracker] : trackers)
+        tracker->narrow(ticket->prefixes);
 }
 
 /// The handler gets no masters if they cannot be reached.
@@ -184,6 +234,7 @@ void HoldGuards::withMasters(const InspectRequest& request, UniqueFunction<void(
 
 void HoldGuards::track(const TrackingTicket& ticket, UniqueFunction<void()> next)
 {
+    m_scanTicket = ticket;
     withMasters({}, [this, ticket, next = std::move(next)](const Masters& reached) mutable {
         const auto steps = std::make_shared<GuardSteps>(std::move(next));
         for (qsizetype i = 0; !reached.isEmpty() && i < m_router.map().masters.size(); ++i) {
@@ -196,6 +247,7 @@ void HoldGuards::track(const TrackingTicket& ticket, UniqueFunction<void()> next
 
 void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> next)
 {
+    narrowScanTracking(request.tracking);
     if (!request.watch)
         return next();
 
@@ -207,10 +259,13 @@ void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> nex
 
     const std::shared_ptr<Watch> watch = known;
     startTracking(watch, request, [this, watch, request, next = std::move(next)]() mutable {
-        if (needsOwnConnection(*watch, request.watchUse))
-            startWatching(watch, request, std::move(next));
-        else
-            next();
+        // A request that asks for more than the previous one still precedes the preview.
+        const bool isLate = std::exchange(watch->use, request.watchUse) >= request.watchUse && watch->wasCounted;
+        if (!needsOwnConnection(*watch, request.watchUse))
+            return next();
+
+        watch->hasWatchGap = watch->hasWatchGap || isLate;
+        startWatching(watch, request, std::move(next));
     });
 }
 
@@ -224,6 +279,7 @@ void HoldGuards::startTracking(
         request, [this, watch, ticket = request.tracking, next = std::move(next)](const Masters& masters) mutable {
             const auto steps = std::make_shared<GuardSteps>(std::move(next));
             watch->masterCount = masters.size();
+            watch->noteMasters(masters);
             watch->precedesScan = ticket->precedesScan;
             for (const Connection* master : masters) {
                 if (!master->isReady())
@@ -274,6 +330,7 @@ void HoldGuards::startWatching(
         };
 
         watch->watched.state = State::Known;
+        watch->noteMasters(masters);
         for (const Connection* master : masters) {
             if (!master->isReady())
                 continue;
@@ -293,7 +350,8 @@ void HoldGuards::startWatching(
     });
 }
 
-void HoldGuards::countWrites(const WatchTicket& ticket, UniqueFunction<void(const KeyWrites&)> handler)
+void HoldGuards::countWrites(
+    const WatchTicket& ticket, const QString& node, UniqueFunction<void(const KeyWrites&)> handler)
 {
     const auto found = ticket ? m_watches.find(ticket) : m_watches.end();
     if (found == m_watches.end())
@@ -309,6 +367,7 @@ void HoldGuards::countWrites(const WatchTicket& ticket, UniqueFunction<void(cons
         }
     }
     watch->askLinks(watch, steps);
+    watch->noteRead(node);
     steps->arrive();
 }
 
@@ -318,7 +377,8 @@ void HoldGuards::inspect(const InspectRequest& request, LockRouter::Handler<Lock
     readAndCount(request, mostReadAttempts, std::move(handler));
 }
 
-/// Only a structure's contents show whose write it was, so a structure that is written during the read is read again.
+/// A key that is written during the read is read again: only its contents show whose write it was, and whether that
+/// write has ended the hold.
 void HoldGuards::readAndCount(
     const InspectRequest& request, int attemptsLeft, LockRouter::Handler<LockInspection> handler)
 {
@@ -326,8 +386,7 @@ void HoldGuards::readAndCount(
     const quint32 earlierWrites = found == m_watches.end() ? 0 : found->second->writes().count;
 
     auto conclude = [=, this, handler = std::move(handler)](Result<LockInspection> seen) mutable {
-        const bool isOvertaken
-            = seen && !seen->holders.empty() && seen->writes.isKnown() && seen->writes.count != earlierWrites;
+        const bool isOvertaken = seen && seen->exists && seen->writes.isKnown() && seen->writes.count != earlierWrites;
         if (isOvertaken && attemptsLeft > 1)
             return readAndCount(request, attemptsLeft - 1, std::move(handler));
         handler(std::move(seen));
@@ -336,8 +395,9 @@ void HoldGuards::readAndCount(
         request, [this, ticket = request.watch, conclude = std::move(conclude)](Result<LockInspection> seen) mutable {
             if (!seen)
                 return conclude(std::move(seen));
-            countWrites(
-                ticket, [seen = std::move(*seen), conclude = std::move(conclude)](const KeyWrites& writes) mutable {
+            const QString node = seen->node;
+            countWrites(ticket, node,
+                [seen = std::move(*seen), conclude = std::move(conclude)](const KeyWrites& writes) mutable {
                     seen.writes = writes;
                     conclude(std::move(seen));
                 });
@@ -351,7 +411,7 @@ std::optional<ForceReleaseResult> HoldGuards::resultOfLook(
         return guardResult(target, ReleaseOutcome::Refused, seen.error());
     if (!seen->exists)
         return guardResult(target, ReleaseOutcome::AlreadyGone, {});
-    if (!target.anyToken && !mayBeHeldWith(*seen, target.expectedToken)) {
+    if (!target.anyToken && !hasGuardedHold(*target.guard, *seen, target.expectedToken)) {
         ForceReleaseResult changed = guardResult(target, ReleaseOutcome::HolderChanged, {});
         changed.token = seen->token;
         return changed;

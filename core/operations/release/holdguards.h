@@ -28,12 +28,13 @@ public:
 
     // Each of these calls its handler exactly once, also after a failure, and possibly before returning.
 
-    /// Starts client tracking on all masters.
+    /// Starts client tracking on all masters, before a scan. The first request with another ticket that has
+    /// TrackingScope::precedesScan narrows this tracking to that ticket's prefixes, and continues its counts.
     void track(const TrackingTicket& ticket, UniqueFunction<void()> next);
     /// Starts the detection that the request asks for, unless it has no ticket or that detection is running.
     void watch(const InspectRequest& request, UniqueFunction<void()> next);
-    /// Reports the writes up to now. `ticket` may be null.
-    void countWrites(const WatchTicket& ticket, UniqueFunction<void(const KeyWrites&)> handler);
+    /// Reports the writes up to now, after a read that LockInspection::node `node` has answered. `ticket` may be null.
+    void countWrites(const WatchTicket& ticket, const QString& node, UniqueFunction<void(const KeyWrites&)> handler);
     /// Reads the lock, and then sets LockInspection::writes.
     void inspect(const InspectRequest& request, LockRouter::Handler<LockInspection> handler);
     void check(const ForceReleaseTarget& target, Handler handler);
@@ -44,6 +45,7 @@ private:
     using Trackers = std::map<QString, std::shared_ptr<WriteTracker>>; // by the master's address
 
     [[nodiscard]] std::shared_ptr<WriteTracker> trackerOf(const TrackingTicket& ticket, const ConnectionSpec& master);
+    void narrowScanTracking(const TrackingTicket& ticket);
     void readAndCount(const InspectRequest& request, int attemptsLeft, LockRouter::Handler<LockInspection> handler);
     void withMasters(const InspectRequest& request, UniqueFunction<void(const Masters&)> handler);
     void startTracking(const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next);
@@ -59,6 +61,7 @@ private:
     const EvidenceSource& m_evidence;
     const Milliseconds m_timeout;
     std::map<std::weak_ptr<const TrackingScope>, Trackers, std::owner_less<>> m_trackers;
+    std::weak_ptr<const TrackingScope> m_scanTicket; // from track() until its trackers are narrowed
     std::map<std::weak_ptr<const char>, std::shared_ptr<Watch>, std::owner_less<>> m_watches;
     qsizetype m_watchedKeys = 0; // with connections of their own
     QTimer m_cleanup;

@@ -30,14 +30,6 @@ struct ReviewText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::ReleaseReview)
 };
 
-/// In a quorum group: what is left of a holder that too few masters name.
-bool isOnSomeMaster(const LockInspection& found, const QByteArray& token)
-{
-    return std::any_of(found.nodes.begin(), found.nodes.end(), [&token](const NodeLook& node) {
-        return node.exists && node.hasToken && (node.token == token || node.holders.contains(token));
-    });
-}
-
 QString clientsText(const ReleaseCandidate& candidate)
 {
     QStringList names;
@@ -243,8 +235,8 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 
 bool ReleasePlanner::mayRepeatInPreview(const ReleaseCandidate& candidate) const
 {
-    const auto canRepeat = [&candidate](const QByteArray& token) { return candidate.canRepeat(token); };
-    return m_isPreviewed && candidate.seen.hasToken && std::ranges::any_of(meantTokens(candidate), canRepeat);
+    // No shape of a token shows that it is new for each hold: a lock object can keep a random one for all of them.
+    return m_isPreviewed && candidate.seen.hasToken && !meantTokens(candidate).isEmpty();
 }
 
 std::optional<Error> ReleasePlanner::unconfirmedWrite(const ReleaseCandidate& candidate) const

@@ -30,12 +30,12 @@ bool isSameValue(const LockInspection& one, const LockInspection& other)
 }
 
 /// A holder that writes the same token for each hold may return with it, and only this guard tells the holds apart.
-void guardEndedHold(ReleaseCandidate& candidate)
+void guardEndedHold(ReleaseCandidate& candidate, bool isPreviewed)
 {
     const LockRecord& seen = candidate.seen;
     const bool isSoleHolder = seen.hasToken && !candidate.isNamed && listedHolders(seen).size() < 2;
-    const bool canReturn
-        = !candidate.tokenParts.isEmpty() || candidate.tokenCheck.canRepeat(seen.token, seen.type, candidate.family());
+    const bool canReturn = isPreviewed || !candidate.tokenParts.isEmpty()
+        || candidate.tokenCheck.canRepeat(seen.token, seen.type, candidate.family());
     if (isSoleHolder && canReturn) {
         HoldGuard& guard = candidate.guards[seen.token];
         guard.isWritten = guard.isWritten && guard.isBroken;
@@ -64,6 +64,8 @@ bool needsWatchWithoutTtl(const ReleaseCandidate& candidate)
         = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
     return lock.type == KeyType::String || (needsContinuity(candidate) && !storesTimes);
 }
+
+bool hasWatchTicket(const ReleaseCandidate& candidate) { return candidate.watch != nullptr; }
 
 /// The newest read, for the preview of this holder. Whether its key can be watched matters only if it has a guard.
 LockInspection shownHolderOf(const ReleaseCandidate& candidate, const QByteArray& token)
@@ -97,7 +99,8 @@ void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& ca
     for (ReleaseCandidate& candidate : candidates) {
         for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
             const bool isAsked = !candidate.excluded && guard->onWrite == HoldGuard::OnWrite::Ask;
-            if (isAsked && holders.contains(holderOfGuard(candidate, guard.key())))
+            // A write that the question has not named needs a question of its own.
+            if (isAsked && !guard->isWritten && holders.contains(holderOfGuard(candidate, guard.key())))
                 guard->onWrite = HoldGuard::OnWrite::Accept;
         }
     }
@@ -159,7 +162,7 @@ std::optional<WatchUse> ReleaseReview::neededWatch(const ReleaseCandidate& candi
     const WatchUse fallback = isAlone ? WatchUse::Untracked : WatchUse::UntrackedFew;
     if (candidate.result)
         return {};
-    // Only the first read shows whether the token can repeat, and the preview gives the age from that read.
+    // Only the first read shows whether the lock has a TTL, and the preview gives the age from that read.
     if (candidate.isNamed)
         return m_planner.isPreviewed() ? std::optional(fallback) : std::nullopt;
     if (!m_planner.isGuarded(candidate))
@@ -184,17 +187,21 @@ InspectRequest ReleaseReview::nextRequest(qsizetype index)
 {
     ReleaseCandidate& candidate = m_candidates[index];
     const std::optional<WatchUse> needed = neededWatch(candidate);
+    const bool isFirstWatch = needed && !candidate.watch && std::ranges::none_of(m_candidates, hasWatchTicket);
     if (needed && !candidate.watch)
         candidate.watch = std::make_shared<const char>();
     candidate.watchUse = std::max(candidate.watchUse, needed.value_or(WatchUse::Never));
 
     // Without a preview, WATCH alone serves a single lock.
     const bool needsTracking = needed && (m_planner.isPreviewed() || needed != WatchUse::Always);
-    if (needsTracking && !m_tracking) {
+    // The tracking that began before the scan narrows to the selected keys.
+    const bool followsScan = isFirstWatch && m_tracking && m_tracking->precedesScan;
+    if (followsScan || (needsTracking && !m_tracking)) {
         QByteArrayList keys;
         for (const ReleaseCandidate& one : std::as_const(m_candidates))
             keys.append(one.seen.key);
-        m_tracking = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(std::move(keys)) });
+        m_tracking
+            = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(std::move(keys)), followsScan });
     }
 
     return { candidate.seen.key, { candidate.seen.database, {} }, candidate.result ? nullptr : candidate.watch,
@@ -261,8 +268,10 @@ ReleaseReview ReleaseReview::withWritesConfirmed() const
 /// Once a read has shown that a hold ended, the same token belongs to another hold.
 void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
 {
-    if (!mayBeHeldWith(candidate.found, candidate.seen.token))
-        guardEndedHold(candidate);
+    const bool isPreviewedLeftover
+        = m_planner.isPreviewed() && candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
+    if (!mayBeHeldWith(candidate.found, candidate.seen.token) && !isPreviewedLeftover)
+        guardEndedHold(candidate, m_planner.isPreviewed());
     if (!m_planner.isGuarded(candidate))
         return;
 
@@ -274,7 +283,7 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
         *guard = guardAfterRead(*guard, candidate.found, guard.key());
 }
 
-void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index]); }
+void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index], m_planner.isPreviewed()); }
 
 bool ReleaseReview::allLooked() const
 {

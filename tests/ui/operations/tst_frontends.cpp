@@ -256,8 +256,8 @@ void FrontEndsTest::releaseByTerminal(CliFixture& cli, const QString& filter)
         return terminal.waitForScreen(QString::fromLatin1(expected));
     };
     const bool isDone = press({}, ", complete") && press({}, "SEMAPHORE:orders:GRABBED")
-        && press("ar", "Reason for the release") && press("test\r", "Release it anyway?")
-        && press("yes\r", "not notified") && press("yes\r", "Released ");
+        && press("ar", "Reason for the release") && press("test\r", "not notified") && press({}, "cannot be undone")
+        && press("yes\r", "Released ");
     const QString screen = terminal.picture().text();
     terminal.type("\x03");
     (void)CliFixture::finish(*board);

@@ -22,6 +22,8 @@ private Q_SLOTS:
     void laterHoldSurvivesAtEveryPosition();
     void liveHolderNeedsOneFurtherConfirmation();
     void oneConfirmationCoversTheHoldersOtherLocks();
+    void batchWaitsForTheFurtherConfirmation();
+    void confirmationDoesNotCoverTheNextHold();
     void aRandomHostOrClientIdCanRepeat();
     void aLostGuardNeedsAConfirmation();
     void endedHoldShowsNoEqualTokens();
@@ -92,16 +94,15 @@ void WrittenHoldsTest::liveHolderNeedsOneFurtherConfirmation()
     m_client->run({ "SET", "lock:a", "web-1:4711", "EX", "600" });
     QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
 
-    QTimer watchdog;
-    connect(&watchdog, &QTimer::timeout, this, [this] { m_client->run({ "EXPIRE", "lock:a", "900" }); });
-    watchdog.start(5);
+    m_client->run({ "EXPIRE", "lock:a", "900" });
     auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
     QTRY_VERIFY_WITH_TIMEOUT(box->isVisible(), releasePatience);
     keepPicture(releases.dialog(), QStringLiteral("release-written-hold"));
-    QVERIFY(visibleText(releases.dialog()).contains(u"renewed or acquired again 1 s ago"));
+    QVERIFY(visibleText(releases.dialog()).contains(u"may have been renewed or acquired again"));
     QVERIFY(!releases.canRelease() && !visibleText(releases.dialog()).contains(u"New token"));
 
     box->findChild<QCheckBox*>()->setChecked(true);
+    m_client->run({ "EXPIRE", "lock:a", "1200" });
     releases.confirm();
     QVERIFY(releases.waitForResults());
     QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 0);
@@ -133,10 +134,53 @@ void WrittenHoldsTest::oneConfirmationCoversTheHoldersOtherLocks()
     QCOMPARE(m_client->run({ "DBSIZE" }).number, 0);
 }
 
+void WrittenHoldsTest::batchWaitsForTheFurtherConfirmation()
+{
+    const LiveReleases releases(m_server->spec(), Environment::Unspecified, false);
+    QList<LockRecord> locks;
+    for (const QByteArray& key : QByteArrayList { "lock:a", "lock:b", "lock:c" }) {
+        m_client->run({ "SET", key, "web-1:4711" });
+        locks += read(releases, key);
+    }
+    QVERIFY(releases.open(locks) && releases.canRelease());
+
+    // Only the read after the confirmation finds this write.
+    m_client->run({ "SET", "lock:a", "web-1:4711" });
+    releases.confirm();
+    auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
+    QTRY_VERIFY_WITH_TIMEOUT(box->isVisible() || releases.review().finished(), releasePatience);
+    keepPicture(releases.dialog(), QStringLiteral("release-written-batch"));
+    QCOMPARE(m_client->run({ "DBSIZE" }).number, 3);
+    QVERIFY(!releases.canRelease());
+
+    box->findChild<QCheckBox*>()->setChecked(true);
+    releases.confirm();
+    QVERIFY(releases.waitForResults());
+    QCOMPARE(m_client->run({ "DBSIZE" }).number, 0);
+}
+
+void WrittenHoldsTest::confirmationDoesNotCoverTheNextHold()
+{
+    const LiveReleases releases(m_server->spec());
+    const QByteArrayList acquisition { "SET", "lock:a", "k3Jd9XbQ7mZp2LwR8sTf5VnA" };
+    m_client->run(acquisition);
+    QVERIFY(open(releases, read(releases, "lock:a")));
+
+    m_client->run(acquisition);
+    auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
+    QTRY_VERIFY_WITH_TIMEOUT(box->isVisible(), releasePatience);
+    box->findChild<QCheckBox*>()->setChecked(true);
+    m_client->run(acquisition);
+    releases.confirm();
+    QTRY_COMPARE_WITH_TIMEOUT(releases.review().at(0).look, ReleaseCandidate::Look::HolderChanged, releasePatience);
+    QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 1);
+}
+
 void WrittenHoldsTest::aRandomHostOrClientIdCanRepeat()
 {
     const LiveReleases releases(m_server->spec());
-    for (const char* token : { "7b1f0c52-3e9a-4d68-a1c4-52e07d9b3f16:57", "i-0a1b2c3d4e5f67890:4711" }) {
+    for (const char* token :
+        { "7b1f0c52-3e9a-4d68-a1c4-52e07d9b3f16:57", "i-0a1b2c3d4e5f67890:4711", "k3Jd9XbQ7mZp2LwR8sTf5VnA" }) {
         m_client->run({ "SET", "lock:a", token, "EX", "600" });
         QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
 
@@ -156,7 +200,8 @@ void WrittenHoldsTest::aLostGuardNeedsAConfirmation()
         if (client.contains(" name=lockscope-guard "))
             m_client->run({ "CLIENT", "KILL", "ID", client.first(client.indexOf(' ')).sliced(qstrlen("id=")) });
     }
-    QTRY_VERIFY_WITH_TIMEOUT(visibleText(releases.dialog()).contains(u"watched the lock was lost"), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(releases.dialog()).contains(u"can no longer watch"), releasePatience);
+    keepPicture(releases.dialog(), QStringLiteral("release-lost-guard"));
     QVERIFY(!releases.canRelease());
 }
 

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/platform/processtree.h"
+#include "redis/serverfacts.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/clusterfixture.h"
 #include "support/pseudoterminal.h"
 #include "support/repeatedholds.h"
+#include "support/sentinelfixture.h"
 #include "support/testseed.h"
 
 #include <QDir>
 #include <QFile>
 #include <QTest>
-#include <QTimer>
 
+#include <csignal>
 #include <functional>
 
 using namespace lockscope;
@@ -21,6 +25,14 @@ private Q_SLOTS:
     void init();
     void laterHoldSurvivesAtEveryPosition_data();
     void laterHoldSurvivesAtEveryPosition();
+    void laterHoldSurvivesAFailover();
+    void laterHoldSurvivesAMovedSlot();
+    void holdThatBeginsDuringTheFurtherQuestionSurvives_data();
+    void holdThatBeginsDuringTheFurtherQuestionSurvives();
+    void furtherQuestionCoversOnlyTheLocksThatItNames();
+    void guardSaysThatItMayHaveMissedAWrite_data();
+    void guardSaysThatItMayHaveMissedAWrite();
+    void guardNarrowsAfterTheScan();
     void onlyWritesOfTheHoldCount_data();
     void onlyWritesOfTheHoldCount();
     void liveHolderNeedsOneFurtherConfirmation_data();
@@ -41,17 +53,22 @@ private:
     Dialogue release(
         const QByteArray& selection, const QByteArray& further, const std::function<void()>& meanwhile = {});
     static void addWorkers();
+    void waitForReads(int count);
+    void suspendAndContinue();
 
     static constexpr int patienceMs = 60'000;
     static constexpr const char* furtherQuestion = "may have begun";
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<BlockingClient> m_client;
     std::unique_ptr<TcpProxy> m_proxy;
+    std::function<void()> m_duringFurtherQuestion; // only the first one
+    qint64 m_processId = 0; // of the running release
 };
 
 void RepeatedTokensTest::init()
 {
     m_proxy.reset();
+    m_duringFurtherQuestion = {};
     m_cli = std::make_unique<CliFixture>(cliPath());
     m_client = std::make_unique<BlockingClient>(m_cli->server().socketPath());
 }
@@ -63,6 +80,8 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
     const QString line = QString::fromUtf8("force-release --reason test --watch-after 0 " + selection);
     const auto process = terminal.start(cliPath(), line.split(u' '), m_cli->environment());
 
+    m_processId = process->processId();
+
     Dialogue dialogue;
     qsizetype answers = 0;
     const auto hasEnded = [&process] { return process->state() == QProcess::NotRunning; };
@@ -72,6 +91,8 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
             meanwhile();
         const bool isFurther = terminal.output().count(furtherQuestion) > dialogue.furtherQuestions;
         dialogue.furtherQuestions += isFurther ? 1 : 0;
+        if (isFurther && dialogue.furtherQuestions == 1 && m_duringFurtherQuestion)
+            m_duringFurtherQuestion();
         terminal.type((isFurther ? further : QByteArray("yes")) + '\n');
     }
     dialogue.status = CliFixture::finish(*process).status;
@@ -84,6 +105,27 @@ void RepeatedTokensTest::addWorkers()
     QTest::addColumn<int>("index");
     for (size_t i = 0; i < repeatingWorkers.size(); ++i)
         QTest::newRow(repeatingWorkers.at(i).name) << int(i);
+}
+
+/// While a question stands, the lock is read about once a second.
+void RepeatedTokensTest::waitForReads(int count)
+{
+    for (int i = 0; i < count; ++i) {
+        m_client->run({ "CONFIG", "RESETSTAT" });
+        QVERIFY(QTest::qWaitFor(
+            [this] {
+                return m_cli->ask({ "INFO", "commandstats" }).contains("strlen");
+            },
+            patienceMs));
+    }
+}
+
+void RepeatedTokensTest::suspendAndContinue()
+{
+    ::kill(pid_t(m_processId), SIGTSTP);
+    QTRY_COMPARE_WITH_TIMEOUT(processState(m_processId).letter, 'T', patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "stats" }).contains("tracking_total_prefixes:0"), patienceMs);
+    ::kill(pid_t(m_processId), SIGCONT);
 }
 
 void RepeatedTokensTest::laterHoldSurvivesAtEveryPosition_data()
@@ -124,6 +166,151 @@ void RepeatedTokensTest::laterHoldSurvivesAtEveryPosition()
     }
 }
 
+void RepeatedTokensTest::laterHoldSurvivesAFailover()
+{
+    QRandomGenerator random(testSeed());
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    SentinelFixture sentinels;
+    QVERIFY(sentinels.waitUntilSettled());
+    BlockingClient oldMaster(sentinels.servers().server(0).socketPath());
+    BlockingClient newMaster(sentinels.servers().server(1).socketPath());
+    worker.begin(oldMaster, "lock:a");
+    QTRY_VERIFY_WITH_TIMEOUT(worker.holds(newMaster, "lock:a"), patienceMs);
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"),
+        QStringLiteral("redis-sentinel://127.0.0.1:%1/0?master=mymaster").arg(sentinels.sentinelPort(0)));
+
+    // The Sentinels can neither demote the old master nor close its connections, so it reports nothing.
+    oldMaster.run({ "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill" });
+    sentinels.ask(0, "SENTINEL SET mymaster failover-timeout 30000");
+    const Dialogue dialogue = release("lock:a --any-token", "no", [&] {
+        newMaster.run({ "CONFIG", "RESETSTAT" });
+        const auto isReadOnNewMaster = [&] {
+            if (newMaster.run({ "INFO", "replication" }).text.contains("role:slave"))
+                sentinels.ask(0, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
+            return newMaster.run({ "INFO", "commandstats" }).text.contains("strlen");
+        };
+        QVERIFY(QTest::qWaitFor(isReadOnNewMaster, patienceMs));
+        worker.beginNextJob(newMaster, "lock:a");
+    });
+    const QByteArray context = worker.name + ('\n' + dialogue.output);
+    QVERIFY2(dialogue.status == 1 && worker.holds(newMaster, "lock:a"), context.constData());
+    QVERIFY2(
+        dialogue.output.contains("can no longer watch") || dialogue.output.contains("has ended"), context.constData());
+}
+
+void RepeatedTokensTest::laterHoldSurvivesAMovedSlot()
+{
+    QRandomGenerator random(testSeed());
+    ClusterFixture cluster(2, false);
+    QVERIFY(cluster.waitUntilOk());
+    BlockingClient source(cluster.servers().server(0).socketPath());
+    BlockingClient target(cluster.servers().server(1).socketPath());
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"), QStringLiteral("redis-cluster://") + cluster.nameOf(0));
+
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    const QByteArray key = cluster.keyOn(0, "lock:");
+    const auto slot = int(source.run({ "CLUSTER", "KEYSLOT", key }).number);
+    worker.begin(source, key);
+    const Dialogue dialogue = release(key + " --any-token", "no", [&] {
+        cluster.beginMove(slot, 0, 1);
+        cluster.moveKeys(slot, 0, 1);
+        cluster.finishMove(slot, 1);
+        target.run({ "MULTI" });
+        worker.beginNextJob(target, key);
+        target.run({ "EXEC" });
+    });
+    const QByteArray context = worker.name + ('\n' + dialogue.output);
+    QVERIFY2(dialogue.status == 1 && worker.holds(target, key), context.constData());
+    QVERIFY2(dialogue.output.contains("may have been renewed"), context.constData());
+}
+
+void RepeatedTokensTest::holdThatBeginsDuringTheFurtherQuestionSurvives_data()
+{
+    QTest::addColumn<int>("index");
+    for (size_t i = 0; i < repeatingWorkers.size(); ++i) {
+        if (repeatingWorkers.at(i).isExclusive())
+            QTest::newRow(repeatingWorkers.at(i).name) << int(i);
+    }
+}
+
+void RepeatedTokensTest::holdThatBeginsDuringTheFurtherQuestionSurvives()
+{
+    QFETCH(const int, index);
+    const RepeatingWorker& worker = repeatingWorkers.at(size_t(index));
+    worker.begin(*m_client, "lock:a");
+    const bool hasTtl = m_client->run({ "PTTL", "lock:a" }).number >= 0;
+    m_duringFurtherQuestion = [&] {
+        // Writes that closely follow the previous ones can be the renewals of a short lease.
+        waitForReads(hasTtl ? 3 : 0);
+        worker.beginNextJob(*m_client, "lock:a");
+    };
+    const Dialogue dialogue = release("lock:a --any-token", "yes", [&] {
+        // In one transaction, so that no read sees the hold end.
+        m_client->run({ "MULTI" });
+        worker.beginNextJob(*m_client, "lock:a");
+        m_client->run({ "EXEC" });
+    });
+    QVERIFY2(dialogue.status == 1 && dialogue.furtherQuestions == 1, dialogue.output.constData());
+    QVERIFY(worker.holds(*m_client, "lock:a"));
+}
+
+void RepeatedTokensTest::furtherQuestionCoversOnlyTheLocksThatItNames()
+{
+    const RepeatingWorker& worker = repeatingWorkers.front();
+    const auto beginNextJob = [&](const QByteArray& key) { m_client->run({ "SET", key, worker.token }); };
+    worker.begin(*m_client, "lock:a");
+    worker.begin(*m_client, "lock:b");
+    m_duringFurtherQuestion = [&] { beginNextJob("lock:b"); };
+    const Dialogue dialogue = release("--match lock:*", "yes", [&] { beginNextJob("lock:a"); });
+    QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 2, dialogue.output.constData());
+}
+
+void RepeatedTokensTest::guardSaysThatItMayHaveMissedAWrite_data()
+{
+    QTest::addColumn<QByteArrayList>("event"); // empty: Ctrl+Z
+    QTest::addColumn<QByteArray>("text");
+    // The key's WATCH survives all of these.
+    QTest::newRow("tracking lost") << QByteArrayList { "CLIENT", "KILL", "TYPE", "pubsub" }
+                                   << QByteArray("can no longer watch");
+    QTest::newRow("suspended") << QByteArrayList() << QByteArray("can no longer watch");
+    QTest::newRow("flush of another database") << QByteArrayList { "FLUSHDB" } << QByteArray("may have been renewed");
+}
+
+void RepeatedTokensTest::guardSaysThatItMayHaveMissedAWrite()
+{
+    QFETCH(const QByteArrayList, event);
+    QFETCH(const QByteArray, text);
+    m_client->run({ "SET", "lock:a", "k3Jd9XbQ7mZp2LwR8sTf5VnA" });
+    m_client->run({ "SELECT", "1" });
+    const auto interrupt = [&] {
+        if (event.isEmpty())
+            suspendAndContinue();
+        else
+            m_client->run(event);
+    };
+    const Dialogue dialogue = release("lock:a --any-token", "yes", interrupt);
+    QVERIFY2(dialogue.furtherQuestions == 1 && dialogue.output.contains(text), dialogue.output.constData());
+    QVERIFY2(dialogue.status == 0, dialogue.output.constData());
+}
+
+void RepeatedTokensTest::guardNarrowsAfterTheScan()
+{
+    const RepeatingWorker& worker = repeatingWorkers.at(1);
+    worker.begin(*m_client, "lock:a");
+    const auto sentBytes = [this] { return infoNumber(m_cli->ask({ "INFO", "stats" }), "total_net_output_bytes"); };
+    constexpr qsizetype nameBytes = 1'000'000;
+    qint64 reportedBytes = 0;
+    const Dialogue dialogue = release("--filter held>1h", "no", [&] {
+        QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "stats" }).contains("tracking_total_prefixes:1"), patienceMs);
+        const qint64 before = sentBytes();
+        m_client->run({ "SET", QByteArray(nameBytes, 'x'), "1" });
+        m_client->run({ "PING" });
+        reportedBytes = sentBytes() - before;
+    });
+    QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 0, dialogue.output.constData());
+    QVERIFY2(reportedBytes < nameBytes / 20, QByteArray::number(reportedBytes).constData());
+}
+
 void RepeatedTokensTest::onlyWritesOfTheHoldCount_data() { addWorkers(); }
 
 void RepeatedTokensTest::onlyWritesOfTheHoldCount()
@@ -154,9 +341,8 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation_data()
     QTest::addColumn<QByteArrayList>("renewal");
     QTest::addColumn<QByteArray>("denied");
     QTest::newRow("TTL") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX", "EX", "600" } << QByteArray();
-    QTest::newRow("no TTL") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray();
-    QTest::newRow("only WATCH") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray("-client");
-    QTest::newRow("only tracking") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray("-watch");
+    QTest::newRow("only WATCH") << QByteArrayList { "EXPIRE", "lock:a", "600" } << QByteArray("-client");
+    QTest::newRow("only tracking") << QByteArrayList { "EXPIRE", "lock:a", "600" } << QByteArray("-watch");
 }
 
 void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
@@ -168,9 +354,7 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
     m_client->run({ "SET", "lock:a", "web-1:4711" });
     m_client->run(renewal);
 
-    QTimer watchdog;
-    connect(&watchdog, &QTimer::timeout, this, [&] { m_client->run(renewal); });
-    watchdog.start(5);
+    m_duringFurtherQuestion = [&] { m_client->run(renewal); };
     const Dialogue dialogue = release("lock:a --any-token", "yes", [&] { m_client->run(renewal); });
     QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 1, dialogue.output.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), "0");
@@ -239,7 +423,7 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     QFETCH(const QByteArray, keys);
     QFETCH(const QByteArray, answer);
     QRandomGenerator random(testSeed() + quint32(qHash(keys + answer, 0)));
-    const RepeatingWorker& worker = repeatingWorkers.at(random.bounded(4U)); // one of the exclusive locks
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
     worker.begin(*m_client, "lock:a");
     worker.begin(*m_client, "lock:b");
 
@@ -261,10 +445,10 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     m_client->run({ "EXEC" });
     QVERIFY2(press("yes\r", furtherQuestion), qPrintable(terminal.picture().text()));
 
-    const bool isCanceled = keys == "r" && answer == "no";
+    const bool isCanceled = answer == "no";
     const char* result = isCanceled ? "Canceled" : keys == "r" ? ": released" : "Released ";
     QVERIFY2(press(answer + '\r', result), qPrintable(terminal.picture().text()));
-    QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), (keys == "r" ? 1 : 0) + (answer == "no" ? 1 : 0));
+    QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), isCanceled ? 2 : keys == "r" ? 1 : 0);
     terminal.type("\x03");
     (void)CliFixture::finish(*board);
 }

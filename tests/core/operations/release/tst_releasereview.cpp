@@ -134,7 +134,8 @@ void ReleaseReviewTest::aReturningHolderIsAnotherHold_data()
     QTest::newRow("free in between") << process << QByteArray() << false << false;
     QTest::newRow("another holder in between") << process << random << false << false;
     QTest::newRow("back between two reads") << process << process << true << false;
-    QTest::newRow("a restored hold") << random << QByteArray() << true << true;
+    QTest::newRow("a random token") << random << QByteArray() << false << false;
+    QTest::newRow("a random token between two reads") << random << random << true << false;
 }
 
 void ReleaseReviewTest::aReturningHolderIsAnotherHold()
