@@ -99,7 +99,9 @@ QList<ForceReleaseTarget> otherKeyTargets(
     QList<ForceReleaseTarget> targets;
     target.expectedToken = token;
     target.anyToken = false;
-    target.guard.reset();
+    // Keys that were found by their common expiry time have another one in a later hold.
+    const bool comparesExpiry = target.guard && target.guard->onWrite == HoldGuard::OnWrite::Ask && !target.partly;
+    target.guard = comparesExpiry ? std::optional(HoldGuard { .deadline = target.guard->deadline }) : std::nullopt;
     target.ownerFields.clear();
     target.tokenParts.clear();
     for (const QByteArray& key : keys) {

@@ -9,6 +9,7 @@
 #include "support/sentinelfixture.h"
 #include "support/testseed.h"
 
+#include <QDateTime>
 #include <QDir>
 #include <QFile>
 #include <QTest>
@@ -25,6 +26,7 @@ private Q_SLOTS:
     void init();
     void laterHoldSurvivesAtEveryPosition_data();
     void laterHoldSurvivesAtEveryPosition();
+    void laterHoldKeepsAllItsKeys();
     void laterHoldSurvivesAFailover();
     void laterHoldSurvivesAMovedSlot();
     void holdThatBeginsDuringTheFurtherQuestionSurvives_data();
@@ -164,6 +166,30 @@ void RepeatedTokensTest::laterHoldSurvivesAtEveryPosition()
         else
             workers.erase(worker);
     }
+}
+
+void RepeatedTokensTest::laterHoldKeepsAllItsKeys()
+{
+    const auto acquire = [this](const QByteArray& seconds) {
+        for (const char* key : { "lock:a", "lock:b" })
+            m_client->run({ "SET", key, "9f8c1e52a7b34d60b1c7e0a45d2f6389", "EXAT", seconds });
+    };
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    acquire(QByteArray::number(now + 600));
+    m_proxy = std::make_unique<TcpProxy>(m_cli->server().socketPath());
+    m_cli->setEnvironment(
+        QStringLiteral("LOCKSCOPE_URI"), QStringLiteral("redis://") + m_proxy->spec().endpoint().text());
+
+    // After the last chance for a question, only the release names the second key.
+    bool hasBegun = false;
+    const Dialogue dialogue = release("lock:a --any-token", "no", [&] {
+        connect(m_proxy.get(), &TcpProxy::requestArrived, this, [&](const QByteArray& request) {
+            if (request.contains("lock:b") && !std::exchange(hasBegun, true))
+                acquire(QByteArray::number(now + 700));
+        });
+    });
+    m_proxy.reset();
+    QVERIFY2(hasBegun && m_cli->ask({ "DBSIZE" }) == "2", dialogue.output.constData());
 }
 
 void RepeatedTokensTest::laterHoldSurvivesAFailover()
