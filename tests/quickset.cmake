@@ -135,7 +135,7 @@ lockscope_quick_set(tst_releaseevidence EXCEPT briefHolderIsNoticed:... batchTel
 lockscope_quick_set(tst_releaseinvariants EXCEPT bulkSelectionSamplesLikeList ttlChangeIsUndoneForTheSameHoldOnly:...)
 lockscope_quick_set(tst_releasescope EXCEPT renewedValueIsTheSameHold:... allCopiesOfALockAreReleased:...)
 lockscope_quick_set(tst_repeatedtokens EXCEPT laterHoldSurvivesAtEveryPosition laterHoldSurvivesAFailover
-    laterHoldSurvivesAMovedSlot holdThatBeginsDuringTheFurtherQuestionSurvives)
+    laterHoldSurvivesAMovedSlot)
 lockscope_quick_set(tst_watchboard EXCEPT coloursAreLeftOut:... onlyWhatChangedIsSent)
 
 # The core.

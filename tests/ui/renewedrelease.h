@@ -11,7 +11,7 @@ namespace lockscope {
 
 /// Releases a lock whose holder still renews it, and returns whether the server did so within `patienceMs`.
 /// A release is refused if it meets a renewal that the operator has not acknowledged. This function therefore waits
-/// until the dialog reports a renewal, because that acknowledgment covers all later ones.
+/// until the dialog offers an acknowledgment that covers all later renewals.
 inline bool releaseRenewedHold(const QPointer<ForceReleaseDialog>& dialog, int patienceMs)
 {
     bool isAcknowledged = false;
@@ -23,9 +23,10 @@ inline bool releaseRenewedHold(const QPointer<ForceReleaseDialog>& dialog, int p
             return true;
         }
 
-        auto* agreement = dialog->findChild<QWidget*>(QStringLiteral("writtenHolds"))->findChild<QCheckBox*>();
-        isAcknowledged = isAcknowledged || agreement->isVisible();
-        if (agreement->isVisible() && !agreement->isChecked())
+        auto* box = dialog->findChild<QWidget*>(QStringLiteral("writtenHolds"));
+        auto* agreement = box->findChild<QCheckBox*>();
+        isAcknowledged = isAcknowledged || visibleText(*box).contains(u"also covers later writes");
+        if (isAcknowledged && agreement->isVisible() && !agreement->isChecked())
             agreement->click();
         if (QPushButton* release = buttonIn(*dialog, QStringLiteral("Force-release")); release && isAcknowledged)
             release->click();

@@ -304,7 +304,7 @@ void ForceReleaseDialog::wireConfirmations()
             m_release.decide([caution, accepted](ReleaseReview& review) { review.accept(caution, accepted); });
         });
     connect(m_written, &WrittenHoldsBox::confirmed, this, [this](const QList<qsizetype>& locks) {
-        m_release.decide([&locks](ReleaseReview& review) { review.answerWrites(locks, true); });
+        m_release.decide([&locks](ReleaseReview& review) { review.acknowledgeWrites(locks); });
     });
     connect(m_written, &WrittenHoldsBox::withdrawn, this,
         [this] { m_release.decide([](ReleaseReview& review) { review.withdrawWriteConfirmations(); }); });

@@ -28,6 +28,8 @@ QString writtenHoldsText(const ReleaseReview& review, const QList<qsizetype>& lo
     if (locks.size() > mostNamed)
         lines += WrittenHoldsBox::tr("Other locks that may have been renewed or acquired again: %L1")
                      .arg(locks.size() - mostNamed);
+    if (std::ranges::any_of(locks, [&review](qsizetype lock) { return review.keepsBeingWritten(lock); }))
+        lines += WrittenHoldsBox::tr("Your answer also covers later writes, which can be new holds.");
     return lines.join(u'\n');
 }
 
@@ -70,7 +72,8 @@ void WrittenHoldsBox::follow(const ReleaseReview& review)
         return;
 
     m_shown = review.finished() ? QList<qsizetype>() : review.unconfirmedWrites();
-    const bool isConfirmed = m_shown.isEmpty() && !review.finished() && hasConfirmedWrite(review);
+    const bool isConfirmed = m_shown.isEmpty() && !review.finished()
+        && (hasConfirmedWrite(review) || (m_yes->isChecked() && review.targetCount() > 0));
     if (!m_shown.isEmpty())
         m_what->setText(writtenHoldsText(review, m_shown));
 

@@ -13,6 +13,8 @@
 #include "reports/cautiontext.h"
 #include "reports/countertext.h"
 
+#include <algorithm>
+
 namespace lockscope::cli {
 
 namespace {
@@ -47,6 +49,15 @@ QString cautionParagraphs(const ReleaseReview& review)
     for (const ReleaseCaution caution : cautionKindsOfPage(review))
         text += cautionText(caution, review.cautions(caution)) + u'\n';
     return text;
+}
+
+QString furtherQuestionText(const ReleaseReview& review, const QList<qsizetype>& written)
+{
+    const auto isLasting = [&review](qsizetype lock) { return review.keepsBeingWritten(lock); };
+    const QString scope = std::ranges::any_of(written, isLasting)
+        ? Cli::tr("Your answer also covers later writes, which can be new holds.") + u'\n'
+        : QString();
+    return scope + writtenHoldsQuestion(review, written);
 }
 
 QStringList wrappedLines(const QString& text, int width)
@@ -290,7 +301,7 @@ QString LockPage::questionText() const
     case Question::Confirm:
         return cautionParagraphs(review) + confirmationOf(review, m_deployment->writeAccess().environment).question;
     case Question::Written:
-        return writtenHoldsQuestion(m_release->review(), m_written);
+        return m_writtenQuestion;
     case Question::Restore:
         return m_batches
             ? Cli::tr("Restore %n locks with their previous values and remaining TTLs? Type yes: ", nullptr,
@@ -340,8 +351,6 @@ void LockPage::answer(const QString& text)
     m_release->decide([this](ReleaseReview& review) {
         for (const ReleaseCaution caution : std::as_const(m_cautions))
             review.accept(caution, true);
-        if (m_question == Question::Written)
-            review.answerWrites(m_written, true);
     });
     // The change may have left nothing to release, which ends the questions.
     if (m_question == Question::None)
@@ -355,10 +364,13 @@ void LockPage::answer(const QString& text)
 void LockPage::confirmOrAskAgain()
 {
     m_line = LineEditor();
-    m_written = m_release->review().unconfirmedWrites();
-    m_question = m_written.isEmpty() ? Question::None : Question::Written;
-    if (m_question == Question::Written)
-        return;
+    const QList<qsizetype> written = m_release->review().unconfirmedWrites();
+    m_question = written.isEmpty() ? Question::None : Question::Written;
+    if (m_question == Question::Written) {
+        m_writtenQuestion = furtherQuestionText(m_release->review(), written);
+        // The answer covers only what the question shows. stopAsking() takes this back.
+        return m_release->decide([&written](ReleaseReview& review) { review.acknowledgeWrites(written); });
+    }
 
     m_lastReason = m_reason;
     m_release->confirm({ m_reason, {}, m_batches ? batchLocksPerSecond : 0 });

@@ -74,7 +74,7 @@ private:
     bool m_isGone = false;
     bool m_isWanted = false; ///< its end, as soon as it is read
     bool m_isConfirmed = false; ///< the last read before the release is awaited
-    QList<qsizetype> m_written; ///< the locks that Question::Written is about
+    QString m_writtenQuestion; ///< the text of Question::Written, as it was asked
     QList<ReleaseCaution> m_cautions; ///< that were there when Question::Confirm was asked
     Question m_question = Question::None;
     LineEditor m_line;

@@ -17,10 +17,6 @@ namespace {
 
 /// Between two reads that come in quick succession, the TTL of a holder that did nothing differs by less.
 constexpr qint64 otherHolderToleranceMs = 100;
-/// A shorter pause between two writes says nothing about a holder's pace, because of delays on the way.
-constexpr auto shortestSteadyPause = std::chrono::seconds(1);
-/// For a hold whose first write has yet to be seen.
-constexpr SteadyTime::duration assumedRenewalPause = std::chrono::seconds(2);
 
 SteadyTime deadlineAfterRead(const LockInspection& lock, qint64 ttlMs)
 {
@@ -107,47 +103,6 @@ bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock)
         && (isPreviewGuard(guard) || hasNoOtherCheck);
 }
 
-/// Whether the writes since the guard's last read are more than renewals would explain. A new hold takes two writes, a
-/// release and an acquisition, whereas renewals come one by one, at a steady pace.
-bool exceedsRenewals(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
-{
-    const bool hasOtherHolders = lock.holders.size() > 1 || guard.holders.size() > 1;
-    if (!lock.writes.isKnown() || lock.writes.count <= guard.writes || hasOtherHolders)
-        return false;
-    const bool hasNothingToRenew = lock.type == "string" && lock.ttlMs < 0 && lock.token == token;
-    if (hasNothingToRenew)
-        return true;
-    if (lock.writes.lastAt == unknownTime || guard.readAt == unknownTime)
-        return false;
-
-    // The holder renews at most once in the time for which it has been quiet.
-    const auto quiet = guard.writtenAt == unknownTime ? assumedRenewalPause : guard.readAt - guard.writtenAt;
-    const qint64 pauses = lock.writes.count - guard.writes - 1;
-    return pauses > 0 && quiet >= shortestSteadyPause && (lock.writes.lastAt - guard.readAt) / pauses < quiet;
-}
-
-/// Updates what `guard` says about writes, but not yet its description of the hold. Returns whether the read shows one.
-bool noteHoldWrites(HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
-{
-    using OnWrite = HoldGuard::OnWrite;
-    const bool isWritten = guard.onWrite != OnWrite::Ignore && wasHoldWritten(guard, lock, token);
-    const bool isNewlyLost = !guard.isWatchLost && isBlindAfterLoss(guard, lock);
-    if (!isWritten && !isNewlyLost)
-        return false;
-
-    // The question about the earlier writes may already be on the screen, and its answer must not cover another hold.
-    const bool mayBeNewHold = isNewlyLost || exceedsRenewals(guard, lock, token);
-    guard.isBroken = guard.onWrite == OnWrite::Refuse || (mayBeNewHold && guard.isWritten);
-    // The operator has confirmed only the writes to the holder's other locks.
-    if (mayBeNewHold && guard.onWrite == OnWrite::Accept)
-        guard.onWrite = OnWrite::Ask;
-
-    guard.isWritten = true;
-    guard.isWatchLost = guard.isWatchLost || isNewlyLost;
-    guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
-    return isWritten;
-}
-
 } // namespace
 
 SteadyTime holdDeadlineOf(const LockInspection& lock, const QByteArray& token)
@@ -191,7 +146,18 @@ HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByt
         return guard;
     }
 
-    const bool isWritten = noteHoldWrites(guard, lock, token);
+    using OnWrite = HoldGuard::OnWrite;
+    const bool isCompared = guard.onWrite == OnWrite::Refuse || guard.onWrite == OnWrite::Ask;
+    const bool isWritten = isCompared && wasHoldWritten(guard, lock, token);
+    const bool isNewlyLost = !guard.isWatchLost && isBlindAfterLoss(guard, lock);
+    if (isWritten)
+        guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
+    // A confirmation of writes does not cover a later loss of their detection.
+    if (isNewlyLost && guard.onWrite == OnWrite::Accept)
+        guard.onWrite = OnWrite::Ask;
+    guard.isWatchLost = guard.isWatchLost || isNewlyLost;
+    guard.isWritten = guard.isWritten || isWritten || isNewlyLost;
+    guard.isBroken = guard.isWritten && guard.onWrite == OnWrite::Refuse;
 
     // An unchanged deadline keeps its first reading, so that many small renewals add up.
     const SteadyTime deadline = holdDeadlineOf(lock, token);

@@ -19,9 +19,8 @@ namespace lockscope {
 /// Whether `lock` may still have what `guard` describes. In a preview, that can be a leftover on a few masters.
 [[nodiscard]] bool hasGuardedHold(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token);
 
-/// `guard` with what this read shows: whether the hold of `token` has ended or was written. A further confirmation
-/// covers the first writes that were found, and the renewals that follow them. Any other write after those, and a loss
-/// of the detection, count as the end of the hold. Applying the same read again changes nothing.
+/// `guard` with what this read shows: whether the hold of `token` has ended or was written. Applying the same read
+/// again changes nothing.
 [[nodiscard]] HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByteArray& token);
 /// What happened to a hold whose guard permits no action although the lock has its token. `now` is the time of the last
 /// read.

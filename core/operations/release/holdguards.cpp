@@ -377,8 +377,7 @@ void HoldGuards::inspect(const InspectRequest& request, LockRouter::Handler<Lock
     readAndCount(request, mostReadAttempts, std::move(handler));
 }
 
-/// A key that is written during the read is read again: only its contents show whose write it was, and whether that
-/// write has ended the hold.
+/// Only a structure's contents show whose write it was, so a structure that is written during the read is read again.
 void HoldGuards::readAndCount(
     const InspectRequest& request, int attemptsLeft, LockRouter::Handler<LockInspection> handler)
 {
@@ -386,7 +385,8 @@ void HoldGuards::readAndCount(
     const quint32 earlierWrites = found == m_watches.end() ? 0 : found->second->writes().count;
 
     auto conclude = [=, this, handler = std::move(handler)](Result<LockInspection> seen) mutable {
-        const bool isOvertaken = seen && seen->exists && seen->writes.isKnown() && seen->writes.count != earlierWrites;
+        const bool isOvertaken
+            = seen && !seen->holders.empty() && seen->writes.isKnown() && seen->writes.count != earlierWrites;
         if (isOvertaken && attemptsLeft > 1)
             return readAndCount(request, attemptsLeft - 1, std::move(handler));
         handler(std::move(seen));

@@ -99,11 +99,40 @@ void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& ca
     for (ReleaseCandidate& candidate : candidates) {
         for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
             const bool isAsked = !candidate.excluded && guard->onWrite == HoldGuard::OnWrite::Ask;
-            // A write that the question has not named needs a question of its own.
-            if (isAsked && !guard->isWritten && holders.contains(holderOfGuard(candidate, guard.key())))
+            if (isAsked && holders.contains(holderOfGuard(candidate, guard.key())))
                 guard->onWrite = HoldGuard::OnWrite::Accept;
         }
     }
+}
+
+/// The holders of the lock's unconfirmed writes. Every holder writes a shared token, so that stands for one lock only.
+QSet<QByteArray> unconfirmedWritersOf(const ReleaseCandidate& candidate)
+{
+    QSet<QByteArray> writers;
+    for (auto guard = candidate.guards.cbegin(); guard != candidate.guards.cend(); ++guard) {
+        if (guard->needsConfirmation())
+            writers += candidate.hasSharedToken() ? candidate.seen.key : holderOfGuard(candidate, guard.key());
+    }
+    return writers;
+}
+
+/// The guard of a hold whose writes so far no longer count.
+HoldGuard withoutPastWrites(HoldGuard guard)
+{
+    guard.isWritten = false;
+    guard.writtenAt = unknownTime;
+    return guard;
+}
+
+/// Whether the newest read, which the guards have not seen yet, shows a further write of a written hold.
+bool isWrittenOnceMore(const ReleaseCandidate& candidate)
+{
+    for (auto guard = candidate.guards.cbegin(); guard != candidate.guards.cend(); ++guard) {
+        if (guard->needsConfirmation()
+            && guardAfterRead(withoutPastWrites(*guard), candidate.found, guard.key()).isWritten)
+            return true;
+    }
+    return false;
 }
 
 /// Carries what the last check before an action has found over to another attempt.
@@ -248,14 +277,49 @@ void ReleaseReview::answerWrites(const QList<qsizetype>& indexes, bool isConfirm
         acceptWritesOf(confirmedHolders, m_candidates);
 }
 
+bool ReleaseReview::keepsBeingWritten(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    return m_rewritten.contains(index) || candidate.found.writes.state == KeyWrites::State::Lost
+        || m_acknowledgedWriters.intersects(unconfirmedWritersOf(candidate));
+}
+
+void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
+{
+    QList<qsizetype> lasting;
+    QSet<QByteArray> writers;
+    for (const qsizetype index : indexes) {
+        if (keepsBeingWritten(index))
+            lasting += index;
+        writers += unconfirmedWritersOf(at(index));
+    }
+    answerWrites(lasting, true);
+    m_acknowledgedWriters += writers;
+
+    for (const qsizetype index : indexes) {
+        for (HoldGuard& guard : m_candidates[index].guards) {
+            if (guard.needsConfirmation())
+                guard = withoutPastWrites(guard);
+        }
+    }
+}
+
 void ReleaseReview::withdrawWriteConfirmations()
 {
     for (ReleaseCandidate& candidate : m_candidates) {
-        for (HoldGuard& guard : candidate.guards) {
-            if (guard.onWrite == HoldGuard::OnWrite::Accept)
-                guard.onWrite = HoldGuard::OnWrite::Ask;
+        for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
+            if (guard->onWrite == HoldGuard::OnWrite::Accept)
+                guard->onWrite = HoldGuard::OnWrite::Ask;
+
+            // The writes that acknowledgeWrites() has set aside count again.
+            const bool wasAcknowledged = m_acknowledgedWriters.contains(candidate.seen.key)
+                || m_acknowledgedWriters.contains(holderOfGuard(candidate, guard.key()));
+            const bool mayBeWritten = guard->writes > 0 || !candidate.found.writes.isKnown();
+            if (wasAcknowledged && mayBeWritten && guard->onWrite == HoldGuard::OnWrite::Ask && !guard->isBroken)
+                guard->isWritten = true;
         }
     }
+    m_acknowledgedWriters.clear();
 }
 
 ReleaseReview ReleaseReview::withWritesConfirmed() const
@@ -332,6 +396,8 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
         showFirst(candidate);
     if (found.isMarkedCollection && !candidate.isTokenGiven && !candidate.isPicked)
         candidate.chosen = QByteArrayList();
+    if (isWrittenOnceMore(candidate))
+        m_rewritten += index;
     judgeLook(candidate, before);
     m_holders.update(m_candidates, index);
 }
@@ -421,6 +487,7 @@ void ReleaseReview::adopt(qsizetype index)
     fresh.id = candidate.seen.id;
     fresh.database = candidate.seen.database;
     candidate.seen = fresh;
+    m_rewritten.remove(index);
     candidate.adopted = true;
     candidate.isExclusionChosen = true;
     candidate.condition.reset();

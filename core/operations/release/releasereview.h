@@ -4,6 +4,8 @@
 #include "operations/release/batchholders.h"
 #include "operations/release/releaseplanner.h"
 
+#include <QSet>
+
 namespace lockscope {
 
 /// A lock that the operator named. Without a token, its holder is whoever the first read finds.
@@ -67,6 +69,12 @@ public:
     /// Gives or declines the further confirmation for these locks. It lasts through all later writes, until a hold is
     /// seen to end. A declined hold is skipped.
     void answerWrites(const QList<qsizetype>& indexes, bool isConfirmed);
+    /// Call it when a further question shows the writes of these locks, and act only if the answer is yes. A write
+    /// after this call needs another confirmation, unless keepsBeingWritten() was true.
+    void acknowledgeWrites(const QList<qsizetype>& indexes);
+    /// Whether a lock of unconfirmedWrites() would be written during every question, as by a watchdog: two reads have
+    /// found writes, an earlier question has shown a write of its holder, or writes can no longer be detected.
+    [[nodiscard]] bool keepsBeingWritten(qsizetype index) const;
     /// Takes back every further confirmation.
     void withdrawWriteConfirmations();
     /// This review as if all further confirmations were given, for the preview and the first confirmation.
@@ -185,6 +193,8 @@ private:
     ReleasePlanner m_planner;
     TrackingTicket m_tracking; // null until a lock needs it
     BatchHolders m_holders;
+    QSet<qsizetype> m_rewritten; // locks with an unconfirmed write that a later read has found written again
+    QSet<QByteArray> m_acknowledgedWriters;
     std::optional<ResourceCounters> m_counters;
     std::array<bool, releaseCautions.size()> m_accepted {};
 };

@@ -94,15 +94,16 @@ void WrittenHoldsTest::liveHolderNeedsOneFurtherConfirmation()
     m_client->run({ "SET", "lock:a", "web-1:4711", "EX", "600" });
     QVERIFY(open(releases, read(releases, "lock:a")) && releases.canRelease());
 
-    m_client->run({ "EXPIRE", "lock:a", "900" });
+    QTimer watchdog;
+    connect(&watchdog, &QTimer::timeout, this, [this] { m_client->run({ "EXPIRE", "lock:a", "900" }); });
+    watchdog.start(5);
     auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
-    QTRY_VERIFY_WITH_TIMEOUT(box->isVisible(), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*box).contains(u"also covers later writes"), releasePatience);
     keepPicture(releases.dialog(), QStringLiteral("release-written-hold"));
     QVERIFY(visibleText(releases.dialog()).contains(u"may have been renewed or acquired again"));
     QVERIFY(!releases.canRelease() && !visibleText(releases.dialog()).contains(u"New token"));
 
     box->findChild<QCheckBox*>()->setChecked(true);
-    m_client->run({ "EXPIRE", "lock:a", "1200" });
     releases.confirm();
     QVERIFY(releases.waitForResults());
     QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 0);
@@ -169,10 +170,17 @@ void WrittenHoldsTest::confirmationDoesNotCoverTheNextHold()
     m_client->run(acquisition);
     auto* box = releases.dialog().findChild<WrittenHoldsBox*>();
     QTRY_VERIFY_WITH_TIMEOUT(box->isVisible(), releasePatience);
-    box->findChild<QCheckBox*>()->setChecked(true);
+    auto* agreement = box->findChild<QCheckBox*>();
+    for (const bool isChecked : { true, false, true }) {
+        agreement->setChecked(isChecked);
+        QVERIFY(box->isVisible() && agreement->isChecked() == isChecked);
+        QCOMPARE(releases.canRelease(), isChecked);
+    }
+
     m_client->run(acquisition);
     releases.confirm();
-    QTRY_COMPARE_WITH_TIMEOUT(releases.review().at(0).look, ReleaseCandidate::Look::HolderChanged, releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!agreement->isChecked(), releasePatience);
+    QVERIFY(!releases.canRelease() && visibleText(*box).contains(u"also covers later writes"));
     QCOMPARE(m_client->run({ "EXISTS", "lock:a" }).number, 1);
 }
 

@@ -13,6 +13,7 @@
 #include <QDir>
 #include <QFile>
 #include <QTest>
+#include <QTimer>
 
 #include <csignal>
 #include <functional>
@@ -29,9 +30,6 @@ private Q_SLOTS:
     void laterHoldKeepsAllItsKeys();
     void laterHoldSurvivesAFailover();
     void laterHoldSurvivesAMovedSlot();
-    void holdThatBeginsDuringTheFurtherQuestionSurvives_data();
-    void holdThatBeginsDuringTheFurtherQuestionSurvives();
-    void furtherQuestionCoversOnlyTheLocksThatItNames();
     void guardSaysThatItMayHaveMissedAWrite_data();
     void guardSaysThatItMayHaveMissedAWrite();
     void guardNarrowsAfterTheScan();
@@ -44,6 +42,7 @@ private Q_SLOTS:
     void serverWithoutGuardsIsNamedInThePreview();
     void terminalUiAsksAgain_data();
     void terminalUiAsksAgain();
+    void terminalUiAsksAboutEachLaterHold();
 
 private:
     struct Dialogue {
@@ -55,7 +54,6 @@ private:
     Dialogue release(
         const QByteArray& selection, const QByteArray& further, const std::function<void()>& meanwhile = {});
     static void addWorkers();
-    void waitForReads(int count);
     void suspendAndContinue();
 
     static constexpr int patienceMs = 60'000;
@@ -63,14 +61,12 @@ private:
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<BlockingClient> m_client;
     std::unique_ptr<TcpProxy> m_proxy;
-    std::function<void()> m_duringFurtherQuestion; // only the first one
     qint64 m_processId = 0; // of the running release
 };
 
 void RepeatedTokensTest::init()
 {
     m_proxy.reset();
-    m_duringFurtherQuestion = {};
     m_cli = std::make_unique<CliFixture>(cliPath());
     m_client = std::make_unique<BlockingClient>(m_cli->server().socketPath());
 }
@@ -93,8 +89,6 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
             meanwhile();
         const bool isFurther = terminal.output().count(furtherQuestion) > dialogue.furtherQuestions;
         dialogue.furtherQuestions += isFurther ? 1 : 0;
-        if (isFurther && dialogue.furtherQuestions == 1 && m_duringFurtherQuestion)
-            m_duringFurtherQuestion();
         terminal.type((isFurther ? further : QByteArray("yes")) + '\n');
     }
     dialogue.status = CliFixture::finish(*process).status;
@@ -107,19 +101,6 @@ void RepeatedTokensTest::addWorkers()
     QTest::addColumn<int>("index");
     for (size_t i = 0; i < repeatingWorkers.size(); ++i)
         QTest::newRow(repeatingWorkers.at(i).name) << int(i);
-}
-
-/// While a question stands, the lock is read about once a second.
-void RepeatedTokensTest::waitForReads(int count)
-{
-    for (int i = 0; i < count; ++i) {
-        m_client->run({ "CONFIG", "RESETSTAT" });
-        QVERIFY(QTest::qWaitFor(
-            [this] {
-                return m_cli->ask({ "INFO", "commandstats" }).contains("strlen");
-            },
-            patienceMs));
-    }
 }
 
 void RepeatedTokensTest::suspendAndContinue()
@@ -250,47 +231,6 @@ void RepeatedTokensTest::laterHoldSurvivesAMovedSlot()
     QVERIFY2(dialogue.output.contains("may have been renewed"), context.constData());
 }
 
-void RepeatedTokensTest::holdThatBeginsDuringTheFurtherQuestionSurvives_data()
-{
-    QTest::addColumn<int>("index");
-    for (size_t i = 0; i < repeatingWorkers.size(); ++i) {
-        if (repeatingWorkers.at(i).isExclusive())
-            QTest::newRow(repeatingWorkers.at(i).name) << int(i);
-    }
-}
-
-void RepeatedTokensTest::holdThatBeginsDuringTheFurtherQuestionSurvives()
-{
-    QFETCH(const int, index);
-    const RepeatingWorker& worker = repeatingWorkers.at(size_t(index));
-    worker.begin(*m_client, "lock:a");
-    const bool hasTtl = m_client->run({ "PTTL", "lock:a" }).number >= 0;
-    m_duringFurtherQuestion = [&] {
-        // Writes that closely follow the previous ones can be the renewals of a short lease.
-        waitForReads(hasTtl ? 3 : 0);
-        worker.beginNextJob(*m_client, "lock:a");
-    };
-    const Dialogue dialogue = release("lock:a --any-token", "yes", [&] {
-        // In one transaction, so that no read sees the hold end.
-        m_client->run({ "MULTI" });
-        worker.beginNextJob(*m_client, "lock:a");
-        m_client->run({ "EXEC" });
-    });
-    QVERIFY2(dialogue.status == 1 && dialogue.furtherQuestions == 1, dialogue.output.constData());
-    QVERIFY(worker.holds(*m_client, "lock:a"));
-}
-
-void RepeatedTokensTest::furtherQuestionCoversOnlyTheLocksThatItNames()
-{
-    const RepeatingWorker& worker = repeatingWorkers.front();
-    const auto beginNextJob = [&](const QByteArray& key) { m_client->run({ "SET", key, worker.token }); };
-    worker.begin(*m_client, "lock:a");
-    worker.begin(*m_client, "lock:b");
-    m_duringFurtherQuestion = [&] { beginNextJob("lock:b"); };
-    const Dialogue dialogue = release("--match lock:*", "yes", [&] { beginNextJob("lock:a"); });
-    QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 2, dialogue.output.constData());
-}
-
 void RepeatedTokensTest::guardSaysThatItMayHaveMissedAWrite_data()
 {
     QTest::addColumn<QByteArrayList>("event"); // empty: Ctrl+Z
@@ -367,8 +307,9 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation_data()
     QTest::addColumn<QByteArrayList>("renewal");
     QTest::addColumn<QByteArray>("denied");
     QTest::newRow("TTL") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX", "EX", "600" } << QByteArray();
-    QTest::newRow("only WATCH") << QByteArrayList { "EXPIRE", "lock:a", "600" } << QByteArray("-client");
-    QTest::newRow("only tracking") << QByteArrayList { "EXPIRE", "lock:a", "600" } << QByteArray("-watch");
+    QTest::newRow("no TTL") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray();
+    QTest::newRow("only WATCH") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray("-client");
+    QTest::newRow("only tracking") << QByteArrayList { "SET", "lock:a", "web-1:4711", "XX" } << QByteArray("-watch");
 }
 
 void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
@@ -380,7 +321,9 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
     m_client->run({ "SET", "lock:a", "web-1:4711" });
     m_client->run(renewal);
 
-    m_duringFurtherQuestion = [&] { m_client->run(renewal); };
+    QTimer watchdog;
+    connect(&watchdog, &QTimer::timeout, this, [&] { m_client->run(renewal); });
+    watchdog.start(5);
     const Dialogue dialogue = release("lock:a --any-token", "yes", [&] { m_client->run(renewal); });
     QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 1, dialogue.output.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), "0");
@@ -475,6 +418,40 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     const char* result = isCanceled ? "Canceled" : keys == "r" ? ": released" : "Released ";
     QVERIFY2(press(answer + '\r', result), qPrintable(terminal.picture().text()));
     QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), isCanceled ? 2 : keys == "r" ? 1 : 0);
+    terminal.type("\x03");
+    (void)CliFixture::finish(*board);
+}
+
+void RepeatedTokensTest::terminalUiAsksAboutEachLaterHold()
+{
+    QRandomGenerator random(testSeed());
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    const auto beginNextJob = [&] {
+        m_client->run({ "MULTI" });
+        worker.beginNextJob(*m_client, "lock:a");
+        m_client->run({ "EXEC" });
+    };
+    worker.begin(*m_client, "lock:a");
+
+    m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    PseudoTerminal terminal(160, 60);
+    const auto board = terminal.start(cliPath(), { QStringLiteral("watch") }, m_cli->environment());
+    const auto press = [&terminal](const QByteArray& typed, const char* expected) {
+        terminal.type(typed);
+        return terminal.waitForScreen(QString::fromLatin1(expected));
+    };
+    QVERIFY(press({}, ", complete") && press({}, "lock:a"));
+    QVERIFY(press("r", "Reason for the release") && press("test\r", "not notified"));
+    beginNextJob();
+    QVERIFY(press("yes\r", furtherQuestion) && press("no\r", "Canceled"));
+
+    // The declined question is asked again, and so is one during which a hold begins.
+    QVERIFY(press("r", "Reason for the release") && press("test\r", "not notified"));
+    QVERIFY2(press("yes\r", furtherQuestion), qPrintable(terminal.picture().text()));
+    beginNextJob();
+    QVERIFY2(press("yes\r", "also covers later writes"), qPrintable(terminal.picture().text()));
+    QVERIFY(worker.holds(*m_client, "lock:a"));
+    QVERIFY2(press("yes\r", ": released"), qPrintable(terminal.picture().text()));
     terminal.type("\x03");
     (void)CliFixture::finish(*board);
 }

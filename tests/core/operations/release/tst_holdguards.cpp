@@ -3,7 +3,6 @@
 #include "operations/release/guardedhold.h"
 #include "redis/sandboxserver.h"
 #include "support/repeatedholds.h"
-#include "support/testseed.h"
 
 #include <QTest>
 
@@ -11,115 +10,34 @@ namespace lockscope {
 
 using namespace std::chrono_literals;
 
-namespace {
-
-/// A guarded string lock with a TTL, on a virtual clock.
-struct SteppedHold {
-    static constexpr Milliseconds lease = 30s;
-    static constexpr Milliseconds readInterval = 1150ms;
-
-    SteppedHold()
-    {
-        lock.exists = lock.hasToken = true;
-        lock.type = "string";
-        lock.token = "k3Jd9XbQ7mZp2LwR8sTf5VnA";
-        lock.writes.state = KeyWrites::State::Known;
-        readAt(0ms);
-    }
-    void writeAt(Milliseconds time)
-    {
-        ++lock.writes.count;
-        lock.writes.lastAt = start + time;
-        expiry = time + lease;
-    }
-    void readAt(Milliseconds time)
-    {
-        lock.at = start + time;
-        lock.ttlMs = (expiry - time).count();
-        guard = guardAfterRead(guard, lock, lock.token);
-    }
-
-    const SteadyTime start = SteadyTime() + 1h;
-    Milliseconds expiry = lease;
-    LockInspection lock;
-    HoldGuard guard { .onWrite = HoldGuard::OnWrite::Ask };
-};
-
-} // namespace
-
 /// What a guard concludes from the writes to a key, and that it counts all of them.
 class HoldGuardsTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void oneConfirmationCoversRenewalsAtAnyPace();
-    void noConfirmationCoversALaterHold_data();
-    void noConfirmationCoversALaterHold();
-    void noConfirmationCoversALaterLoss();
+    void lossNeedsOneConfirmationOfItsOwn();
     void narrowingLosesNoWrite();
     void failedNarrowingKeepsTheTracker();
 };
 
-void HoldGuardsTest::oneConfirmationCoversRenewalsAtAnyPace()
+void HoldGuardsTest::lossNeedsOneConfirmationOfItsOwn()
 {
-    QRandomGenerator random(testSeed());
-    for (int run = 0; run < 200; ++run) {
-        const Milliseconds period(5 + random.bounded(run % 2 == 0 ? 1500 : 15'000));
-        SteppedHold hold;
-        Milliseconds renewal(1 + random.bounded(int(period.count())));
-        for (Milliseconds read = 0ms; read < 1min;) {
-            read += Milliseconds(1 + random.bounded(20'000)); // a large batch is read rarely
-            for (; renewal <= read; renewal += period)
-                hold.writeAt(renewal);
-            hold.readAt(read);
-            if (hold.guard.isWritten && hold.guard.onWrite == HoldGuard::OnWrite::Ask) {
-                QVERIFY(hold.guard.needsConfirmation());
-                hold.guard.onWrite = HoldGuard::OnWrite::Accept;
-            }
-            QVERIFY2(hold.guard.permitsAction(), QByteArray::number(qint64(period.count())).constData());
-        }
-    }
-}
+    LockInspection lock;
+    lock.exists = lock.hasToken = true;
+    lock.type = "string";
+    lock.token = "k3Jd9XbQ7mZp2LwR8sTf5VnA";
+    lock.at = SteadyTime() + 1h;
+    lock.writes = { KeyWrites::State::Known, 1, lock.at };
+    HoldGuard guard = guardAfterRead({ .onWrite = HoldGuard::OnWrite::Ask }, lock, lock.token);
+    QVERIFY(guard.needsConfirmation());
+    guard.onWrite = HoldGuard::OnWrite::Accept;
 
-void HoldGuardsTest::noConfirmationCoversALaterHold_data()
-{
-    QTest::addColumn<bool>("isAnswered");
-    QTest::newRow("while the question stands") << false;
-    QTest::newRow("after the answer") << true;
-}
+    lock.writes = { KeyWrites::State::Lost };
+    guard = guardAfterRead(guard, lock, lock.token);
+    QVERIFY(guard.needsConfirmation());
+    QVERIFY(guardError(guard, lock.at).detail.contains(u"can no longer watch"));
 
-void HoldGuardsTest::noConfirmationCoversALaterHold()
-{
-    QFETCH(const bool, isAnswered);
-    QRandomGenerator random(testSeed());
-    for (int run = 0; run < 200; ++run) {
-        SteppedHold hold;
-        hold.writeAt(Milliseconds(random.bounded(1000)));
-        Milliseconds read = 0ms;
-        for (int reads = 2 + random.bounded(8); reads > 0; --reads)
-            hold.readAt(read += SteppedHold::readInterval);
-        QVERIFY(hold.guard.needsConfirmation());
-        hold.guard.onWrite = isAnswered ? HoldGuard::OnWrite::Accept : HoldGuard::OnWrite::Ask;
-
-        // The lock is free only between two reads.
-        const Milliseconds released = read + Milliseconds(random.bounded(570));
-        hold.writeAt(released);
-        hold.writeAt(released + Milliseconds(random.bounded(570)));
-        hold.readAt(read + SteppedHold::readInterval);
-        hold.guard.onWrite = HoldGuard::OnWrite::Accept;
-        QVERIFY(!hold.guard.permitsAction());
-    }
-}
-
-void HoldGuardsTest::noConfirmationCoversALaterLoss()
-{
-    SteppedHold hold;
-    hold.writeAt(500ms);
-    hold.readAt(1s);
-    hold.guard.onWrite = HoldGuard::OnWrite::Accept;
-    hold.lock.writes = { KeyWrites::State::Lost };
-    hold.readAt(2s);
-    QVERIFY(!hold.guard.permitsAction());
-    QVERIFY(guardError(hold.guard, hold.lock.at).detail.contains(u"can no longer watch"));
+    guard.onWrite = HoldGuard::OnWrite::Accept;
+    QVERIFY(guardAfterRead(guard, lock, lock.token).permitsAction());
 }
 
 void HoldGuardsTest::narrowingLosesNoWrite()
