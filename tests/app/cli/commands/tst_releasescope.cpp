@@ -17,7 +17,7 @@ private Q_SLOTS:
     void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void renewedValueIsTheSameHold_data();
     void renewedValueIsTheSameHold();
-    void renewalDuringTheQuestionNeedsNoFurtherAnswer();
+    void valueThatIsRenewedDuringTheQuestionCanBeReleased();
     void listedAgeBelongsToTheListedHold();
     void redissonLockIsReleasedAloneAndWithoutASearch();
     void allCopiesOfALockAreReleased_data();
@@ -84,7 +84,7 @@ void ReleaseScopeTest::renewedValueIsTheSameHold()
         QCOMPARE(m_cli->run(words("restore 1 --yes")).status, 0);
 }
 
-void ReleaseScopeTest::renewalDuringTheQuestionNeedsNoFurtherAnswer()
+void ReleaseScopeTest::valueThatIsRenewedDuringTheQuestionCanBeReleased()
 {
     const QByteArray form = R"({"owner":"UUID","expires_at":TIME})";
     ask("SET lock:a " + withTime(form, 600) + " EX 600");
@@ -94,6 +94,8 @@ void ReleaseScopeTest::renewalDuringTheQuestionNeedsNoFurtherAnswer()
     QVERIFY(terminal.waitFor("Type yes"));
 
     ask("SET lock:a " + withTime(form, 700) + " EX 700");
+    terminal.type("yes\n");
+    QVERIFY2(terminal.waitFor("Continue anyway?"), terminal.output().constData());
     terminal.type("yes\n");
     QVERIFY2(terminal.waitFor("lock:a: released"), terminal.output().constData());
     QCOMPARE(CliFixture::finish(*process).status, 0);
