@@ -153,7 +153,7 @@ void RepeatedTokensTest::laterHoldKeepsAllItsKeys()
 {
     const auto acquire = [this](const QByteArray& seconds) {
         for (const char* key : { "lock:a", "lock:b" })
-            m_client->run({ "SET", key, "9f8c1e52a7b34d60b1c7e0a45d2f6389", "EXAT", seconds });
+            m_client->run({ "SET", key, "9f8c1e52a7b30d6031c7e0a45d2f6389", "EXAT", seconds });
     };
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     acquire(QByteArray::number(now + 600));
@@ -180,9 +180,14 @@ void RepeatedTokensTest::laterHoldSurvivesAFailover()
     SentinelFixture sentinels;
     QVERIFY(sentinels.waitUntilSettled());
     BlockingClient oldMaster(sentinels.servers().server(0).socketPath());
-    BlockingClient newMaster(sentinels.servers().server(1).socketPath());
+    // The promotion closes all connections of the new master.
+    const auto onNewMaster = [&sentinels](auto ask) {
+        BlockingClient client(sentinels.servers().server(1).socketPath());
+        return ask(client);
+    };
+    const auto isHeld = [&worker](BlockingClient& client) { return worker.holds(client, "lock:a"); };
     worker.begin(oldMaster, "lock:a");
-    QTRY_VERIFY_WITH_TIMEOUT(worker.holds(newMaster, "lock:a"), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(onNewMaster(isHeld), patienceMs);
     m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"),
         QStringLiteral("redis-sentinel://127.0.0.1:%1/0?master=mymaster").arg(sentinels.sentinelPort(0)));
 
@@ -190,17 +195,16 @@ void RepeatedTokensTest::laterHoldSurvivesAFailover()
     oldMaster.run({ "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill" });
     sentinels.ask(0, "SENTINEL SET mymaster failover-timeout 30000");
     const Dialogue dialogue = release("lock:a --any-token", "no", [&] {
-        newMaster.run({ "CONFIG", "RESETSTAT" });
-        const auto isReadOnNewMaster = [&] {
-            if (newMaster.run({ "INFO", "replication" }).text.contains("role:slave"))
+        const auto isReadByLockscope = [&sentinels](BlockingClient& client) {
+            if (client.run({ "INFO", "replication" }).text.contains("role:slave"))
                 sentinels.ask(0, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
-            return newMaster.run({ "INFO", "commandstats" }).text.contains("strlen");
+            return client.run({ "INFO", "commandstats" }).text.contains("strlen");
         };
-        QVERIFY(QTest::qWaitFor(isReadOnNewMaster, patienceMs));
-        worker.beginNextJob(newMaster, "lock:a");
+        QVERIFY(QTest::qWaitFor([&] { return onNewMaster(isReadByLockscope); }, patienceMs));
+        onNewMaster([&worker](BlockingClient& client) { worker.beginNextJob(client, "lock:a"); });
     });
     const QByteArray context = worker.name + ('\n' + dialogue.output);
-    QVERIFY2(dialogue.status == 1 && worker.holds(newMaster, "lock:a"), context.constData());
+    QVERIFY2(dialogue.status == 1 && onNewMaster(isHeld), context.constData());
     QVERIFY2(
         dialogue.output.contains("can no longer watch") || dialogue.output.contains("has ended"), context.constData());
 }
@@ -417,7 +421,7 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     const bool isCanceled = answer == "no";
     const char* result = isCanceled ? "Canceled" : keys == "r" ? ": released" : "Released ";
     QVERIFY2(press(answer + '\r', result), qPrintable(terminal.picture().text()));
-    QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), isCanceled ? 2 : keys == "r" ? 1 : 0);
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a", "lock:b" }).toInt(), isCanceled ? 2 : keys == "r" ? 1 : 0);
     terminal.type("\x03");
     (void)CliFixture::finish(*board);
 }
