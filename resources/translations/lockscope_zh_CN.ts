@@ -7727,6 +7727,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>已取消，未做任何更改。</translation>
     </message>
     <message>
+        <source>Your answer also covers later writes, which can be new holds.</source>
+        <translation>你的回答也适用于之后的写入，而这些写入可能是新的持有。</translation>
+    </message>
+    <message>
         <source>the lock was not held at this time</source>
         <translation>该锁在这一时刻未被持有</translation>
     </message>
@@ -20318,12 +20322,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>你选择的那次持有已结束，该锁已用相同的令牌被再次获取</translation>
     </message>
     <message>
-        <source>the connection that watched the lock was lost, so the lock may have been renewed or acquired again with the same token</source>
-        <translation>监视该锁的连接已断开，因此该锁可能已用相同的令牌续期或被再次获取</translation>
+        <source>Lockscope can no longer watch the lock, for example because of a failover or a lost connection, so the lock may have been renewed or acquired again with the same token</source>
+        <translation>Lockscope 无法继续监视该锁（例如发生了故障转移或连接断开），因此该锁可能已用相同的令牌续期或被再次获取</translation>
     </message>
     <message>
-        <source>the lock was renewed or acquired again %1 ago, with the same token</source>
-        <translation>该锁在 %1前用相同的令牌续期或被再次获取</translation>
+        <source>the lock may have been renewed or acquired again with the same token</source>
+        <translation>该锁可能已用相同的令牌续期或被再次获取</translation>
+    </message>
+    <message>
+        <source>the lock may have been renewed or acquired again %1 ago, with the same token</source>
+        <translation>该锁可能在 %1前用相同的令牌续期或被再次获取</translation>
     </message>
     <message>
         <source>another client acquired the lock while it was being read; nothing was changed</source>
@@ -22511,8 +22519,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>状态</translation>
     </message>
     <message>
-        <source>renewed or acquired again</source>
-        <translation>已续期或被再次获取</translation>
+        <source>may be a new hold</source>
+        <translation>可能是新的持有</translation>
     </message>
 </context>
 <context>
@@ -31794,8 +31802,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>Other locks that were renewed or acquired again: %L1</source>
-        <translation>其他已续期或被再次获取的锁：%L1</translation>
+        <source>Other locks that may have been renewed or acquired again: %L1</source>
+        <translation>其他可能已续期或被再次获取的锁：%L1</translation>
+    </message>
+    <message>
+        <source>Your answer also covers later writes, which can be new holds.</source>
+        <translation>你的回答也适用于之后的写入，而这些写入可能是新的持有。</translation>
     </message>
     <message>
         <source>Continue although the hol&amp;der may have begun another job</source>
