@@ -4,11 +4,13 @@
 #include "base/text/bytetext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/screenroom.h"
 #include "operations/release/releasereview.h"
 
 #include <QCheckBox>
 #include <QLabel>
 #include <QSignalBlocker>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -42,6 +44,15 @@ bool hasConfirmedWrite(const ReleaseReview& review)
             return true;
     }
     return false;
+}
+
+/// The minimum size of a window ignores that its paragraphs wrap.
+void growToFitParagraphs(QWidget& dialog)
+{
+    dialog.layout()->activate();
+    const int needed = dialog.layout()->totalMinimumHeightForWidth(dialog.width());
+    if (const QSize wanted = fitToScreen(dialog, { dialog.width(), needed }); wanted.height() > dialog.height())
+        dialog.resize(dialog.width(), wanted.height());
 }
 
 } // namespace
@@ -81,6 +92,10 @@ void WrittenHoldsBox::follow(const ReleaseReview& review)
     m_yes->setChecked(isConfirmed);
     const bool wasAsked = !m_what->text().isEmpty(); // a holder's own check box can also confirm
     setVisible(!m_shown.isEmpty() || (isConfirmed && wasAsked));
+
+    // The layouts learn of the new text only from the event loop.
+    if (!m_shown.isEmpty())
+        QTimer::singleShot(0, this, [this] { growToFitParagraphs(*window()); });
 }
 
 } // namespace lockscope

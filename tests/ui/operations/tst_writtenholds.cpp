@@ -209,6 +209,8 @@ void WrittenHoldsTest::aLostGuardNeedsAConfirmation()
             m_client->run({ "CLIENT", "KILL", "ID", client.first(client.indexOf(' ')).sliced(qstrlen("id=")) });
     }
     QTRY_VERIFY_WITH_TIMEOUT(visibleText(releases.dialog()).contains(u"can no longer watch"), releasePatience);
+    const auto* warning = releases.dialog().findChild<WrittenHoldsBox*>()->findChild<QLabel*>();
+    QTRY_VERIFY_WITH_TIMEOUT(warning->height() >= warning->heightForWidth(warning->width()), releasePatience);
     keepPicture(releases.dialog(), QStringLiteral("release-lost-guard"));
     QVERIFY(!releases.canRelease());
 }
