@@ -3,6 +3,7 @@
 include("${PROJECT_SOURCE_DIR}/cmake/LockscopeLongTests.cmake")
 lockscope_long_test(tst_clistressverdicts 12 rows 150)
 lockscope_long_test(tst_writefaults 3 functions 80)
+lockscope_long_test(tst_repeatedtokens 3 rows 100)
 lockscope_long_test(tst_clistressprogram 4 rows 60)
 lockscope_long_test(tst_programlimits 3 functions 60)
 lockscope_long_test(tst_soundlocks 3 functions 90)

@@ -196,7 +196,7 @@ struct HoldGuard {
     WatchTicket watch {};
     bool needsWatch = false; ///< refuse the action if the key could not be watched
     bool isWritten = false; ///< the hold was renewed or acquired again, or may have been
-    bool isWatchLost = false; ///< `isWritten` is set only because writes could no longer be detected
+    bool isWatchLost = false; ///< writes can no longer be detected; the read that found this set `isWritten`
     SteadyTime writtenAt = unknownTime; ///< of the last such write, if the server has reported it
     bool isBroken = false; ///< the hold was seen to end, or was written under OnWrite::Refuse
     std::shared_ptr<const HoldCondition> condition {}; ///< the filter that the hold must still match; may be null

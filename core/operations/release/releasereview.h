@@ -89,7 +89,7 @@ public:
 
     void setPending(qsizetype index);
     void setLook(qsizetype index, const Result<LockInspection>& inspection);
-    /// A watch has seen the selected hold end. From the next look on, a token that can repeat means another hold.
+    /// A watch has seen the selected hold end. From the next look on, the same token means another hold.
     void noteEnded(qsizetype index);
     void setImpact(qsizetype index, const Result<ReleaseImpact>& impact);
     /// Takes a later record of the same hold, which also replaces ReleaseImpact::known.
