@@ -4,11 +4,13 @@
 #include "base/text/bytetext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/screenroom.h"
 #include "operations/release/releasereview.h"
 
 #include <QCheckBox>
 #include <QLabel>
 #include <QSignalBlocker>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -26,8 +28,10 @@ QString writtenHoldsText(const ReleaseReview& review, const QList<qsizetype>& lo
         lines += WrittenHoldsBox::tr("%1: %2.").arg(displayText(review.at(lock).seen.key, longestKey), what);
     }
     if (locks.size() > mostNamed)
-        lines += WrittenHoldsBox::tr("Other locks that were renewed or acquired again: %L1")
+        lines += WrittenHoldsBox::tr("Other locks that may have been renewed or acquired again: %L1")
                      .arg(locks.size() - mostNamed);
+    if (std::ranges::any_of(locks, [&review](qsizetype lock) { return review.keepsBeingWritten(lock); }))
+        lines += WrittenHoldsBox::tr("Your answer also covers later writes, which can be new holds.");
     return lines.join(u'\n');
 }
 
@@ -40,6 +44,15 @@ bool hasConfirmedWrite(const ReleaseReview& review)
             return true;
     }
     return false;
+}
+
+/// The minimum size of a window ignores that its paragraphs wrap.
+void growToFitParagraphs(QWidget& dialog)
+{
+    dialog.layout()->activate();
+    const int needed = dialog.layout()->totalMinimumHeightForWidth(dialog.width());
+    if (const QSize wanted = fitToScreen(dialog, { dialog.width(), needed }); wanted.height() > dialog.height())
+        dialog.resize(dialog.width(), wanted.height());
 }
 
 } // namespace
@@ -70,7 +83,8 @@ void WrittenHoldsBox::follow(const ReleaseReview& review)
         return;
 
     m_shown = review.finished() ? QList<qsizetype>() : review.unconfirmedWrites();
-    const bool isConfirmed = m_shown.isEmpty() && !review.finished() && hasConfirmedWrite(review);
+    const bool isConfirmed = m_shown.isEmpty() && !review.finished()
+        && (hasConfirmedWrite(review) || (m_yes->isChecked() && review.targetCount() > 0));
     if (!m_shown.isEmpty())
         m_what->setText(writtenHoldsText(review, m_shown));
 
@@ -78,6 +92,10 @@ void WrittenHoldsBox::follow(const ReleaseReview& review)
     m_yes->setChecked(isConfirmed);
     const bool wasAsked = !m_what->text().isEmpty(); // a holder's own check box can also confirm
     setVisible(!m_shown.isEmpty() || (isConfirmed && wasAsked));
+
+    // The layouts learn of the new text only from the event loop.
+    if (!m_shown.isEmpty())
+        QTimer::singleShot(0, this, [this] { growToFitParagraphs(*window()); });
 }
 
 } // namespace lockscope

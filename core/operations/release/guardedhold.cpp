@@ -89,11 +89,18 @@ bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QB
     return wasKeyWrittenByHolder(guard, lock, token);
 }
 
+bool isPreviewGuard(const HoldGuard& guard)
+{
+    return guard.onWrite == HoldGuard::OnWrite::Ask || guard.onWrite == HoldGuard::OnWrite::Accept;
+}
+
 /// Without a stored time, only the detection of writes tells apart two holds that expire at about the same time.
 bool isBlindAfterLoss(const HoldGuard& guard, const LockInspection& lock)
 {
-    return guard.onWrite == HoldGuard::OnWrite::Ask && lock.writes.state == KeyWrites::State::Lost
-        && guard.storedMs == 0;
+    // With `needsWatch`, the last check refuses the action.
+    const bool hasNoOtherCheck = guard.onWrite == HoldGuard::OnWrite::Refuse && lock.ttlMs < 0 && !guard.needsWatch;
+    return lock.writes.state == KeyWrites::State::Lost && guard.storedMs == 0
+        && (isPreviewGuard(guard) || hasNoOtherCheck);
 }
 
 } // namespace
@@ -117,26 +124,39 @@ qint64 storedMsOf(const std::vector<LockHolder>& holders, const QByteArray& toke
     return holder == holders.end() ? 0 : holder->storedMs;
 }
 
+bool isOnSomeMaster(const LockInspection& lock, const QByteArray& token)
+{
+    return std::ranges::any_of(lock.nodes, [&token](const NodeLook& node) {
+        return node.exists && node.hasToken && (node.token == token || node.holders.contains(token));
+    });
+}
+
+bool hasGuardedHold(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
+{
+    return lock.exists && (mayBeHeldWith(lock, token) || (isPreviewGuard(guard) && isOnSomeMaster(lock, token)));
+}
+
 HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByteArray& token)
 {
-    using OnWrite = HoldGuard::OnWrite;
     if (guard.isBroken)
         return guard;
-    if (!lock.exists || !mayBeHeldWith(lock, token)) {
+    if (!hasGuardedHold(guard, lock, token)) {
         guard.isBroken = true;
         guard.isWritten = false;
         return guard;
     }
 
+    using OnWrite = HoldGuard::OnWrite;
     const bool isCompared = guard.onWrite == OnWrite::Refuse || guard.onWrite == OnWrite::Ask;
     const bool isWritten = isCompared && wasHoldWritten(guard, lock, token);
-    if (isWritten) {
+    const bool isNewlyLost = !guard.isWatchLost && isBlindAfterLoss(guard, lock);
+    if (isWritten)
         guard.writtenAt = lock.writes.isKnown() ? lock.writes.lastAt : unknownTime;
-        guard.isWatchLost = false;
-    } else if (!guard.isWritten) {
-        guard.isWatchLost = isBlindAfterLoss(guard, lock);
-    }
-    guard.isWritten = guard.isWritten || isWritten || guard.isWatchLost;
+    // A confirmation of writes does not cover a later loss of their detection.
+    if (isNewlyLost && guard.onWrite == OnWrite::Accept)
+        guard.onWrite = OnWrite::Ask;
+    guard.isWatchLost = guard.isWatchLost || isNewlyLost;
+    guard.isWritten = guard.isWritten || isWritten || isNewlyLost;
     guard.isBroken = guard.isWritten && guard.onWrite == OnWrite::Refuse;
 
     // An unchanged deadline keeps its first reading, so that many small renewals add up.
@@ -160,14 +180,18 @@ Error guardError(const HoldGuard& guard, SteadyTime now)
                               "token"));
     if (guard.isWatchLost)
         return makeError(ErrorKind::Taken,
-            OperationText::tr("the connection that watched the lock was lost, so the lock may have been renewed or "
-                              "acquired again with the same token"));
-    if (guard.writtenAt == unknownTime)
+            OperationText::tr("Lockscope can no longer watch the lock, for example because of a failover or a lost "
+                              "connection, so the lock may have been renewed or acquired again with the same token"));
+    if (guard.writtenAt == unknownTime && !isPreviewGuard(guard))
         return retakenError();
 
+    // The server also reports a flush of any database, a slot migration, and a write to this name in another database.
+    if (guard.writtenAt == unknownTime)
+        return makeError(ErrorKind::Taken,
+            OperationText::tr("the lock may have been renewed or acquired again with the same token"));
     const auto ago = std::max(std::chrono::round<std::chrono::seconds>(now - guard.writtenAt), std::chrono::seconds(1));
     return makeError(ErrorKind::Taken,
-        OperationText::tr("the lock was renewed or acquired again %1 ago, with the same token")
+        OperationText::tr("the lock may have been renewed or acquired again %1 ago, with the same token")
             .arg(wholeSecondsText(ago)));
 }
 

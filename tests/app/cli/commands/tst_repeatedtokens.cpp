@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/platform/processtree.h"
+#include "redis/serverfacts.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/clusterfixture.h"
 #include "support/pseudoterminal.h"
 #include "support/repeatedholds.h"
+#include "support/sentinelfixture.h"
 #include "support/testseed.h"
 
+#include <QDateTime>
 #include <QDir>
 #include <QFile>
 #include <QTest>
 #include <QTimer>
 
+#include <csignal>
 #include <functional>
 
 using namespace lockscope;
@@ -21,6 +27,12 @@ private Q_SLOTS:
     void init();
     void laterHoldSurvivesAtEveryPosition_data();
     void laterHoldSurvivesAtEveryPosition();
+    void laterHoldKeepsAllItsKeys();
+    void laterHoldSurvivesAFailover();
+    void laterHoldSurvivesAMovedSlot();
+    void guardSaysThatItMayHaveMissedAWrite_data();
+    void guardSaysThatItMayHaveMissedAWrite();
+    void guardNarrowsAfterTheScan();
     void onlyWritesOfTheHoldCount_data();
     void onlyWritesOfTheHoldCount();
     void liveHolderNeedsOneFurtherConfirmation_data();
@@ -30,6 +42,7 @@ private Q_SLOTS:
     void serverWithoutGuardsIsNamedInThePreview();
     void terminalUiAsksAgain_data();
     void terminalUiAsksAgain();
+    void terminalUiAsksAboutEachLaterHold();
 
 private:
     struct Dialogue {
@@ -41,12 +54,14 @@ private:
     Dialogue release(
         const QByteArray& selection, const QByteArray& further, const std::function<void()>& meanwhile = {});
     static void addWorkers();
+    void suspendAndContinue();
 
     static constexpr int patienceMs = 60'000;
     static constexpr const char* furtherQuestion = "may have begun";
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<BlockingClient> m_client;
     std::unique_ptr<TcpProxy> m_proxy;
+    qint64 m_processId = 0; // of the running release
 };
 
 void RepeatedTokensTest::init()
@@ -62,6 +77,8 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
     PseudoTerminal terminal(400, 400);
     const QString line = QString::fromUtf8("force-release --reason test --watch-after 0 " + selection);
     const auto process = terminal.start(cliPath(), line.split(u' '), m_cli->environment());
+
+    m_processId = process->processId();
 
     Dialogue dialogue;
     qsizetype answers = 0;
@@ -85,6 +102,14 @@ void RepeatedTokensTest::addWorkers()
     QTest::addColumn<int>("index");
     for (size_t i = 0; i < repeatingWorkers.size(); ++i)
         QTest::newRow(repeatingWorkers.at(i).name) << int(i);
+}
+
+void RepeatedTokensTest::suspendAndContinue()
+{
+    ::kill(pid_t(m_processId), SIGTSTP);
+    QTRY_COMPARE_WITH_TIMEOUT(processState(m_processId).letter, 'T', patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "stats" }).contains("tracking_total_prefixes:0"), patienceMs);
+    ::kill(pid_t(m_processId), SIGCONT);
 }
 
 void RepeatedTokensTest::laterHoldSurvivesAtEveryPosition_data()
@@ -123,6 +148,138 @@ void RepeatedTokensTest::laterHoldSurvivesAtEveryPosition()
         else
             workers.erase(worker);
     }
+}
+
+void RepeatedTokensTest::laterHoldKeepsAllItsKeys()
+{
+    const auto acquire = [this](const QByteArray& seconds) {
+        for (const char* key : { "lock:a", "lock:b" })
+            m_client->run({ "SET", key, "9f8c1e52a7b30d6031c7e0a45d2f6389", "EXAT", seconds });
+    };
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    acquire(QByteArray::number(now + 600));
+    m_proxy = std::make_unique<TcpProxy>(m_cli->server().socketPath());
+    m_cli->setEnvironment(
+        QStringLiteral("LOCKSCOPE_URI"), QStringLiteral("redis://") + m_proxy->spec().endpoint().text());
+
+    // After the last chance for a question, only the release names the second key.
+    bool hasBegun = false;
+    const Dialogue dialogue = release("lock:a --any-token", "no", [&] {
+        connect(m_proxy.get(), &TcpProxy::requestArrived, this, [&](const QByteArray& request) {
+            if (request.contains("lock:b") && !std::exchange(hasBegun, true))
+                acquire(QByteArray::number(now + 700));
+        });
+    });
+    m_proxy.reset();
+    QVERIFY2(hasBegun && m_cli->ask({ "DBSIZE" }) == "2", dialogue.output.constData());
+}
+
+void RepeatedTokensTest::laterHoldSurvivesAFailover()
+{
+    QRandomGenerator random(testSeed());
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    SentinelFixture sentinels;
+    QVERIFY(sentinels.waitUntilSettled());
+    BlockingClient oldMaster(sentinels.servers().server(0).socketPath());
+    // The promotion closes all connections of the new master.
+    const auto onNewMaster = [&sentinels](auto ask) {
+        BlockingClient client(sentinels.servers().server(1).socketPath());
+        return ask(client);
+    };
+    const auto isHeld = [&worker](BlockingClient& client) { return worker.holds(client, "lock:a"); };
+    worker.begin(oldMaster, "lock:a");
+    QTRY_VERIFY_WITH_TIMEOUT(onNewMaster(isHeld), patienceMs);
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"),
+        QStringLiteral("redis-sentinel://127.0.0.1:%1/0?master=mymaster").arg(sentinels.sentinelPort(0)));
+
+    // The Sentinels can neither demote the old master nor close its connections, so it reports nothing.
+    oldMaster.run({ "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill" });
+    sentinels.ask(0, "SENTINEL SET mymaster failover-timeout 30000");
+    const Dialogue dialogue = release("lock:a --any-token", "no", [&] {
+        const auto isReadByLockscope = [&sentinels](BlockingClient& client) {
+            if (client.run({ "INFO", "replication" }).text.contains("role:slave"))
+                sentinels.ask(0, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
+            return client.run({ "INFO", "commandstats" }).text.contains("strlen");
+        };
+        QVERIFY(QTest::qWaitFor([&] { return onNewMaster(isReadByLockscope); }, patienceMs));
+        onNewMaster([&worker](BlockingClient& client) { worker.beginNextJob(client, "lock:a"); });
+    });
+    const QByteArray context = worker.name + ('\n' + dialogue.output);
+    QVERIFY2(dialogue.status == 1 && onNewMaster(isHeld), context.constData());
+    QVERIFY2(
+        dialogue.output.contains("can no longer watch") || dialogue.output.contains("has ended"), context.constData());
+}
+
+void RepeatedTokensTest::laterHoldSurvivesAMovedSlot()
+{
+    QRandomGenerator random(testSeed());
+    ClusterFixture cluster(2, false);
+    QVERIFY(cluster.waitUntilOk());
+    BlockingClient source(cluster.servers().server(0).socketPath());
+    BlockingClient target(cluster.servers().server(1).socketPath());
+    m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"), QStringLiteral("redis-cluster://") + cluster.nameOf(0));
+
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    const QByteArray key = cluster.keyOn(0, "lock:");
+    const auto slot = int(source.run({ "CLUSTER", "KEYSLOT", key }).number);
+    worker.begin(source, key);
+    const Dialogue dialogue = release(key + " --any-token", "no", [&] {
+        cluster.beginMove(slot, 0, 1);
+        cluster.moveKeys(slot, 0, 1);
+        cluster.finishMove(slot, 1);
+        target.run({ "MULTI" });
+        worker.beginNextJob(target, key);
+        target.run({ "EXEC" });
+    });
+    const QByteArray context = worker.name + ('\n' + dialogue.output);
+    QVERIFY2(dialogue.status == 1 && worker.holds(target, key), context.constData());
+    QVERIFY2(dialogue.output.contains("may have been renewed"), context.constData());
+}
+
+void RepeatedTokensTest::guardSaysThatItMayHaveMissedAWrite_data()
+{
+    QTest::addColumn<QByteArrayList>("event"); // empty: Ctrl+Z
+    QTest::addColumn<QByteArray>("text");
+    // The key's WATCH survives all of these.
+    QTest::newRow("tracking lost") << QByteArrayList { "CLIENT", "KILL", "TYPE", "pubsub" }
+                                   << QByteArray("can no longer watch");
+    QTest::newRow("suspended") << QByteArrayList() << QByteArray("can no longer watch");
+    QTest::newRow("flush of another database") << QByteArrayList { "FLUSHDB" } << QByteArray("may have been renewed");
+}
+
+void RepeatedTokensTest::guardSaysThatItMayHaveMissedAWrite()
+{
+    QFETCH(const QByteArrayList, event);
+    QFETCH(const QByteArray, text);
+    m_client->run({ "SET", "lock:a", "k3Jd9XbQ7mZp2LwR8sTf5VnA" });
+    m_client->run({ "SELECT", "1" });
+    const auto interrupt = [&] {
+        if (event.isEmpty())
+            suspendAndContinue();
+        else
+            m_client->run(event);
+    };
+    const Dialogue dialogue = release("lock:a --any-token", "yes", interrupt);
+    QVERIFY2(dialogue.furtherQuestions == 1 && dialogue.output.contains(text), dialogue.output.constData());
+    QVERIFY2(dialogue.status == 0, dialogue.output.constData());
+}
+
+void RepeatedTokensTest::guardNarrowsAfterTheScan()
+{
+    const RepeatingWorker& worker = repeatingWorkers.at(1);
+    worker.begin(*m_client, "lock:a");
+    const auto sentBytes = [this] { return infoNumber(m_cli->ask({ "INFO", "stats" }), "total_net_output_bytes"); };
+    constexpr qsizetype nameBytes = 1'000'000;
+    qint64 reportedBytes = 0;
+    const Dialogue dialogue = release("--filter held>1h", "no", [&] {
+        QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "stats" }).contains("tracking_total_prefixes:1"), patienceMs);
+        const qint64 before = sentBytes();
+        m_client->run({ "SET", QByteArray(nameBytes, 'x'), "1" });
+        m_client->run({ "PING" });
+        reportedBytes = sentBytes() - before;
+    });
+    QVERIFY2(dialogue.status == 0 && dialogue.furtherQuestions == 0, dialogue.output.constData());
+    QVERIFY2(reportedBytes < nameBytes / 20, QByteArray::number(reportedBytes).constData());
 }
 
 void RepeatedTokensTest::onlyWritesOfTheHoldCount_data() { addWorkers(); }
@@ -242,7 +399,7 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     QFETCH(const QByteArray, keys);
     QFETCH(const QByteArray, answer);
     QRandomGenerator random(testSeed() + quint32(qHash(keys + answer, 0)));
-    const RepeatingWorker& worker = repeatingWorkers.at(random.bounded(4U)); // one of the exclusive locks
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
     worker.begin(*m_client, "lock:a");
     worker.begin(*m_client, "lock:b");
 
@@ -264,10 +421,44 @@ void RepeatedTokensTest::terminalUiAsksAgain()
     m_client->run({ "EXEC" });
     QVERIFY2(press("yes\r", furtherQuestion), qPrintable(terminal.picture().text()));
 
-    const bool isCanceled = keys == "r" && answer == "no";
+    const bool isCanceled = answer == "no";
     const char* result = isCanceled ? "Canceled" : keys == "r" ? ": released" : "Released ";
     QVERIFY2(press(answer + '\r', result), qPrintable(terminal.picture().text()));
-    QCOMPARE(m_cli->ask({ "DBSIZE" }).toInt(), (keys == "r" ? 1 : 0) + (answer == "no" ? 1 : 0));
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a", "lock:b" }).toInt(), isCanceled ? 2 : keys == "r" ? 1 : 0);
+    terminal.type("\x03");
+    (void)CliFixture::finish(*board);
+}
+
+void RepeatedTokensTest::terminalUiAsksAboutEachLaterHold()
+{
+    QRandomGenerator random(testSeed());
+    const RepeatingWorker& worker = anyExclusiveWorker(random);
+    const auto beginNextJob = [&] {
+        m_client->run({ "MULTI" });
+        worker.beginNextJob(*m_client, "lock:a");
+        m_client->run({ "EXEC" });
+    };
+    worker.begin(*m_client, "lock:a");
+
+    m_cli->setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    PseudoTerminal terminal(160, 60);
+    const auto board = terminal.start(cliPath(), { QStringLiteral("watch") }, m_cli->environment());
+    const auto press = [&terminal](const QByteArray& typed, const char* expected) {
+        terminal.type(typed);
+        return terminal.waitForScreen(QString::fromLatin1(expected));
+    };
+    QVERIFY(press({}, ", complete") && press({}, "lock:a"));
+    QVERIFY(press("r", "Reason for the release") && press("test\r", "not notified"));
+    beginNextJob();
+    QVERIFY(press("yes\r", furtherQuestion) && press("no\r", "Canceled"));
+
+    // The declined question is asked again, and so is one during which a hold begins.
+    QVERIFY(press("r", "Reason for the release") && press("test\r", "not notified"));
+    QVERIFY2(press("yes\r", furtherQuestion), qPrintable(terminal.picture().text()));
+    beginNextJob();
+    QVERIFY2(press("yes\r", "also covers later writes"), qPrintable(terminal.picture().text()));
+    QVERIFY(worker.holds(*m_client, "lock:a"));
+    QVERIFY2(press("yes\r", ": released"), qPrintable(terminal.picture().text()));
     terminal.type("\x03");
     (void)CliFixture::finish(*board);
 }
