@@ -3,17 +3,14 @@ set(translation_files
     "${CMAKE_CURRENT_SOURCE_DIR}/translations/lockscope_en.ts" # plural forms only
     "${CMAKE_CURRENT_SOURCE_DIR}/translations/lockscope_zh_CN.ts")
 
-# lupdate reads C++ only: what the data files say to people is written down for it.
-set(data_files families/shipped.conf vulnerabilities.conf)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${data_files})
+# lupdate reads C++ only: what the data file says to people is written down for it.
+set(data_file families/shipped.conf)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${data_file})
 set(data_texts "")
-foreach(entry IN ITEMS 0:afterwards:Afterwards 0:danger:Afterwards 0:evidence:Rules 0:waiters:Waiters 0:release:Recipes
-        1:effect:Doctor)
+foreach(entry IN ITEMS afterwards:Afterwards danger:Afterwards evidence:Rules waiters:Waiters release:Recipes)
     string(REPLACE ":" ";" entry "${entry}")
-    list(GET entry 0 index)
-    list(GET entry 1 key)
-    list(GET entry 2 context)
-    list(GET data_files ${index} data_file)
+    list(GET entry 0 key)
+    list(GET entry 1 context)
     file(STRINGS ${data_file} lines REGEX "^${key} = ")
     foreach(line IN LISTS lines)
         string(REGEX REPLACE "^${key} = " "" text "${line}")
@@ -52,7 +49,6 @@ qt_add_resources(${core_library} translations
 
 qt_add_resources(${core_library} families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES families/shipped.conf families/words.conf)
-qt_add_resources(${core_library} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
 # For those who watch with Prometheus, and for systemd: docs/reference/recorder.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml

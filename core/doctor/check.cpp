@@ -60,8 +60,8 @@ const std::vector<std::unique_ptr<Check>>& allChecks()
         std::vector<std::unique_ptr<Check>> all;
         for (auto* make : { makeReachabilityCheck, makeEvictionCheck, makePersistenceCheck, makeReplicationCheck,
                  makeQuorumCheck, makeClusterCheck, makeSentinelCheck, makeClockCheck, makeTtlCheck, makeLibrariesCheck,
-                 makeExposureCheck, makeVersionCheck, makeNotificationsCheck, makeBuffersCheck, makeLatencyCheck,
-                 makeScriptLimitCheck, makeRightsCheck })
+                 makeExposureCheck, makeNotificationsCheck, makeBuffersCheck, makeLatencyCheck, makeScriptLimitCheck,
+                 makeRightsCheck })
             all.push_back(make());
         return all;
     }();

@@ -18,7 +18,6 @@ namespace lockscope {
 [[nodiscard]] std::unique_ptr<Check> makeTtlCheck();
 [[nodiscard]] std::unique_ptr<Check> makeLibrariesCheck();
 [[nodiscard]] std::unique_ptr<Check> makeExposureCheck();
-[[nodiscard]] std::unique_ptr<Check> makeVersionCheck();
 [[nodiscard]] std::unique_ptr<Check> makeNotificationsCheck();
 [[nodiscard]] std::unique_ptr<Check> makeBuffersCheck();
 [[nodiscard]] std::unique_ptr<Check> makeLatencyCheck();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
-#include "doctor/vulnerabilities.h"
 
 #include <algorithm>
 
@@ -40,8 +39,9 @@ std::optional<bool> isProtected(const NodeAnswers& node)
         return mode ? std::optional(false) : std::nullopt;
     if (node.setting("bind").value.value_or("unknown").isEmpty())
         return true;
-    const std::optional<ServerVersion> version = parseServerVersion(node.info("redis_version"));
-    return version ? std::optional((*version)[0] >= 7) : std::nullopt;
+    bool isKnown = false;
+    const int major = node.info("redis_version").split('.').constFirst().toInt(&isKnown);
+    return isKnown ? std::optional(major >= 7) : std::nullopt;
 }
 
 /// ACL GETUSER answers names and values in turn; of the values only the flags are looked at.

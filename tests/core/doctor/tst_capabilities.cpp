@@ -236,7 +236,7 @@ void CapabilitiesTest::whatCannotBeReadIsNeverGood()
     // Without INFO not even that.
     const Result<DoctorReport> blind = examined({ userWith({ "+ping", "+scan" }) });
     VERIFY_RESULT(blind);
-    for (const char* check : { "reachability", "eviction", "persistence", "replication", "version" })
+    for (const char* check : { "reachability", "eviction", "persistence", "replication" })
         QVERIFY2(worstOf(*blind, check).severity == Severity::Unknown, check);
 }
 

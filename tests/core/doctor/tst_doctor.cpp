@@ -31,7 +31,6 @@ private Q_SLOTS:
     void scriptLimit();
     void locksWithoutTtl();
     void librariesWithDefects();
-    void theVersionIsJudged();
     void theDefaultUser();
     void everyFindingSaysWhatToDo();
     void nothingIsWritten();
@@ -392,18 +391,6 @@ void DoctorTest::librariesWithDefects()
     ask({ "FLUSHALL" });
     ask({ "SET", "orders:1:lock", "rQ7uY3Jt8m0fQ2xJxv1bLg==", "PX", "600000" });
     QCOMPARE(worst("libraries").severity, Severity::Ok);
-}
-
-void DoctorTest::theVersionIsJudged()
-{
-    const Finding finding = worst("version");
-    const bool isOld = ask({ "INFO", "server" }).text.contains("redis_version:7.0.");
-    if (isOld) {
-        QCOMPARE(finding.severity, Severity::Warning);
-        QVERIFY2(finding.evidence.contains(QStringLiteral("CVE-2025-49844")), qPrintable(finding.evidence));
-    } else {
-        QVERIFY(finding.severity == Severity::Warning || finding.severity == Severity::Ok);
-    }
 }
 
 void DoctorTest::theDefaultUser()

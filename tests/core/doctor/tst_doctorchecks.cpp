@@ -3,11 +3,8 @@
 // What the checks make of answers that no server of a test gives: skewed clocks, open doors, other versions.
 #include "doctor/check.h"
 #include "doctor/rights.h"
-#include "doctor/vulnerabilities.h"
 #include "families/familyregistry.h"
 
-#include <QDate>
-#include <QFile>
 #include <QTest>
 
 #include <algorithm>
@@ -36,13 +33,6 @@ private Q_SLOTS:
     void settingsThatPromiseTooMuch_data();
     void settingsThatPromiseTooMuch();
     void stallsThatNobodyRecords();
-    void versions_data();
-    void versions();
-    void noBranchIsTakenForGood_data();
-    void noBranchIsTakenForGood();
-    void aFaultWithoutAMendingReleaseAsksForANewBranch();
-    void theTableOfFaultsIsSound();
-    void foreignFlavoursAreNotJudged();
     void alikeFindingsAreOne();
     void largeAnswersAreRefused();
     void examplesOfGlobs();
@@ -390,141 +380,6 @@ void ChecksTest::stallsThatNobodyRecords()
     QVERIFY(!off.why.isEmpty() && !off.mend.isEmpty());
     keepSetting(node, "latency-monitor-threshold", "100");
     QCOMPARE(judged("latency", node).last().severity, Severity::Ok);
-}
-
-void ChecksTest::versions_data()
-{
-    QTest::addColumn<QByteArray>("flavour");
-    QTest::addColumn<QByteArray>("version");
-    QTest::addColumn<QByteArray>("fault");
-    QTest::addColumn<bool>("concerned");
-    QTest::addColumn<QByteArray>("mended");
-    const auto row
-        = [](const char* flavour, const char* version, const char* fault, bool concerned, const char* mended = "") {
-              QTest::addRow("%s %s, %s", flavour, version, fault)
-                  << QByteArray(flavour) << QByteArray(version) << QByteArray(fault) << concerned << QByteArray(mended);
-          };
-    row("redis", "7.2.5", "CVE-2024-31449", true, "7.2.6");
-    row("redis", "7.2.6", "CVE-2024-31449", false);
-    row("redis", "7.4.1", "CVE-2024-46981", true, "7.4.2");
-    row("redis", "6.2.17", "CVE-2024-46981", false);
-    row("redis", "7.0.15", "CVE-2025-49844", true); // its branch was never mended upstream
-    row("redis", "8.2.1", "CVE-2025-49844", true, "8.2.2");
-    row("redis", "8.2.2", "CVE-2025-49844", false);
-    row("redis", "8.4.0", "CVE-2025-49844", false); // newer than the newest that was mended
-    row("redis", "8.0.3", "CVE-2025-46819", true, "8.0.4");
-    row("redis", "8.0.0", "CVE-2025-21605", false);
-    row("redis", "7.4.4", "CVE-2025-32023", true, "7.4.5");
-    row("redis", "8.0.2", "CVE-2025-48367", true, "8.0.3");
-    row("redis", "7.0.15", "CVE-2026-23479", false); // came with 7.2
-    row("redis", "6.2.21", "CVE-2026-23631", false); // its branch never had it
-    row("redis", "7.2.14", "CVE-2026-66373", true, "7.2.15");
-    row("redis", "8.6.5", "CVE-2026-66373", false);
-    row("redis", "8.8.1", "redis#15478", true, "8.8.2");
-    row("redis", "8.10.0", "RDB SLOT_INFO", true, "8.10.1");
-    row("redis", "8.12.2", "CVE-2026-156562", true); // nobody has told of a release that mends it
-    row("redis", "8.12.3", "CVE-2026-156562", false);
-    row("redis", "8.10.0", "CVE-2026-81934", true, "8.10.1");
-    row("valkey", "8.0.5", "CVE-2025-49844", true, "8.0.6");
-    row("valkey", "8.1.4", "CVE-2025-49844", false);
-    row("valkey", "7.2.4", "CVE-2024-31449", true, "7.2.7");
-    row("valkey", "9.0.0", "CVE-2025-49844", false);
-    row("redis", "8.4.2", "CVE-2026-25243", true, "8.4.3");
-    row("redis", "8.4.3", "CVE-2026-23631", false);
-    row("valkey", "9.0.3", "CVE-2026-23479", true, "9.0.4");
-    row("valkey", "8.1.8", "CVE-2026-63639", true, "8.1.9");
-    row("valkey", "9.1.3", "CVE-2026-130822", true, "9.1.4");
-    row("valkey", "9.2.0", "CVE-2026-130822", false);
-}
-
-void ChecksTest::noBranchIsTakenForGood_data()
-{
-    QTest::addColumn<QByteArray>("info");
-    QTest::addColumn<Severity>("severity");
-    const auto row = [](const char* name, const char* info, Severity severity) {
-        QTest::newRow(name) << QByteArray(info) << severity;
-    };
-    row("Redis 8.4.2", "redis_version:8.4.2\r\n", Severity::Warning);
-    row("Redis 7.2.16", "redis_version:7.2.16\r\n", Severity::Ok);
-    // Nothing tells which release of this branch mends the newest fault.
-    row("Redis 8.10.1", "redis_version:8.10.1\r\n", Severity::Unknown);
-    // Without TLS and without modules, too.
-    row("Redis 8.8.1", "redis_version:8.8.1\r\n", Severity::Warning);
-    row("Redis 8.10.0", "redis_version:8.10.0\r\n", Severity::Warning);
-    row("Valkey 8.1.8", "redis_version:7.2.4\r\nvalkey_version:8.1.8\r\n", Severity::Warning);
-    row("Valkey 9.0.3", "redis_version:7.2.4\r\nvalkey_version:9.0.3\r\n", Severity::Warning);
-    row("Valkey 9.2.2", "redis_version:7.2.4\r\nvalkey_version:9.2.2\r\n", Severity::Ok);
-}
-
-void ChecksTest::noBranchIsTakenForGood()
-{
-    QFETCH(const QByteArray, info);
-    QFETCH(const Severity, severity);
-    NodeAnswers node = nodeAt(QStringLiteral("a"));
-    node.keep(infoCommand(), bulk(info));
-    keepSetting(node, "tls-port", "0");
-    keepSetting(node, "maxmemory-clients", "0");
-    const QList<Finding> findings = judged("version", node);
-    QCOMPARE(findings.size(), 1);
-    QVERIFY2(findings.first().severity == severity, qPrintable(findings.first().evidence));
-}
-
-void ChecksTest::aFaultWithoutAMendingReleaseAsksForANewBranch()
-{
-    NodeAnswers node = nodeAt(QStringLiteral("a"));
-    keepSetting(node, "tls-port", "0");
-    node.keep(infoCommand(), bulk("redis_version:7.2.5\r\n"));
-    QVERIFY(judged("version", node).first().mend.contains(QStringLiteral("7.2.15")));
-    node.keep(infoCommand(), bulk("redis_version:8.0.2\r\n")); // CVE-2026-66373 was never mended in 8.0
-    QVERIFY(judged("version", node).first().mend.contains(QStringLiteral("Upgrade to a newer branch")));
-}
-
-void ChecksTest::versions()
-{
-    QFETCH(const QByteArray, flavour);
-    QFETCH(const QByteArray, version);
-    QFETCH(const QByteArray, fault);
-    QFETCH(const bool, concerned);
-    QFETCH(const QByteArray, mended);
-    const QList<VulnerabilityMatch> matches = vulnerabilitiesOf(flavour, *parseServerVersion(version));
-    const auto match = std::find_if(matches.cbegin(), matches.cend(),
-        [&fault](const VulnerabilityMatch& each) { return fault == each.vulnerability->name; });
-    QCOMPARE(match != matches.cend(), concerned);
-    if (concerned)
-        QCOMPARE(match->mended ? versionText(*match->mended) : QByteArray(), mended);
-}
-
-void ChecksTest::theTableOfFaultsIsSound()
-{
-    QVERIFY(!parseServerVersion("7.0"));
-    QVERIFY(!parseServerVersion("unstable"));
-    QCOMPARE(*parseServerVersion("8.0.0-rc1"), (ServerVersion { 8, 0, 0 }));
-    QFile file(QStringLiteral(":/doctor/vulnerabilities.conf"));
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    QVERIFY(parseVulnerabilities(file.readAll()));
-    QVERIFY(!parseVulnerabilities("[CVE-1]\nredis = latest\n"));
-    QVERIFY(!parseVulnerabilities("[CVE-1]\ncolour = red\n"));
-    const VulnerabilityList& known = knownVulnerabilities();
-    QVERIFY(QDate::fromString(QString::fromLatin1(known.asOf), Qt::ISODate).isValid());
-    QVERIFY(known.entries.size() > 20);
-    for (const Vulnerability& entry : known.entries) {
-        QVERIFY2(!entry.effect.isEmpty() && entry.since > ServerVersion {}, entry.name.constData());
-        QVERIFY2(entry.published >= "2024" && entry.published <= known.asOf, entry.name.constData());
-        QVERIFY2(entry.source.startsWith("https://"), entry.name.constData());
-        QVERIFY(std::is_sorted(entry.redis.cbegin(), entry.redis.cend()));
-        QVERIFY(std::is_sorted(entry.valkey.cbegin(), entry.valkey.cend()));
-    }
-}
-
-void ChecksTest::foreignFlavoursAreNotJudged()
-{
-    NodeAnswers node = nodeAt(QStringLiteral("a"));
-    node.keep(infoCommand(), bulk("redis_version:7.4.0\r\ndragonfly_version:df-v1.30.0\r\n"));
-    QCOMPARE(judged("version", node).first().severity, Severity::Unknown);
-    NodeAnswers keydb = nodeAt(QStringLiteral("b"));
-    keydb.keep(infoCommand(), bulk("redis_version:6.3.4\r\nexecutable:/usr/bin/keydb-server\r\n"));
-    QCOMPARE(judged("version", keydb).first().severity, Severity::Unknown);
-    QVERIFY(judged("version", keydb).first().evidence.contains(QStringLiteral("keydb")));
 }
 
 void ChecksTest::alikeFindingsAreOne()

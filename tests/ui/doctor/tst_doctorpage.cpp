@@ -74,7 +74,7 @@ DoctorReport report()
     made.findings
         = { serious, warning, unknown, finding(Severity::Info, "replication", QStringLiteral("There is no replica")),
               finding(Severity::Ok, "clock", QStringLiteral("The server's clock matches this machine's")),
-              finding(Severity::Ok, "version", QStringLiteral("No known vulnerability affects this version")) };
+              finding(Severity::Ok, "exposure", QStringLiteral("The default user cannot connect without a password")) };
     NodeCapabilities node;
     node.node = QStringLiteral("cache-1.example.net:6379");
     node.flavour = "redis";

@@ -54,7 +54,6 @@ private Q_SLOTS:
     void theRowMenuOpensTheLocksHistory();
     void presentationModeHidesRecordedHolders();
     void theServerPageHasEarlierRoundTrips();
-    void vulnerabilitiesAreFolded();
     void pagesFitASmallWindow_data();
     void pagesFitASmallWindow();
 
@@ -248,27 +247,6 @@ void LivePagesTest::theServerPageHasEarlierRoundTrips()
     const auto* page = m_live->part<ServerPage>();
     QVERIFY(page);
     QVERIFY(std::ranges::count_if(page->history().samples(), isMeasured) >= 2);
-}
-
-void LivePagesTest::vulnerabilitiesAreFolded()
-{
-    DoctorPage page(session());
-    page.show();
-    QTRY_VERIFY_WITH_TIMEOUT(!page.cards().isEmpty(), patienceMs);
-    const QList<FindingCard*> cards = page.cards();
-    const auto card = std::ranges::find_if(cards, [](const FindingCard* one) {
-        return one->finding().check == "version" && one->finding().severity == Severity::Warning;
-    });
-    if (card == cards.end())
-        QSKIP("this redis-server has no known vulnerability");
-    const auto showsIds = [&card] {
-        return std::ranges::any_of((*card)->findChildren<QLabel*>(), [&card](const QLabel* label) {
-            return label->isVisibleTo(*card) && label->text() == (*card)->finding().evidence;
-        });
-    };
-    QVERIFY(!showsIds());
-    (*card)->findChild<QToolButton*>(u"findingDetails"_s)->click();
-    QVERIFY(showsIds());
 }
 
 /// Shows the page large and light, and then small and dark.

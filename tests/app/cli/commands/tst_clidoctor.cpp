@@ -80,6 +80,9 @@ void CliDoctorTest::jsonIsStable()
     QCOMPARE(node.keys(),
         (QStringList { QStringLiteral("capabilities"), QStringLiteral("flavour"), QStringLiteral("node"),
             QStringLiteral("probe_ms"), QStringLiteral("role"), QStringLiteral("version") }));
+    // A shipped list of vulnerabilities is always late, so the version is only printed.
+    QVERIFY(!result.out.contains("vulnerab"));
+    QVERIFY(run(QStringLiteral("doctor")).out.contains(textOf(node, "version").toUtf8()));
     const QJsonObject capability = node.value(QLatin1StringView("capabilities")).toArray().first().toObject();
     QCOMPARE(capability.keys(),
         (QStringList { QStringLiteral("consequence"), QStringLiteral("name"), QStringLiteral("reason"),
