@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordingcut.h"
 
+#include "base/text/bytetext.h"
+#include "base/text/randomtext.h"
+#include "base/text/shortkey.h"
 #include "recording/historytext.h"
 #include "recording/recordingtext.h"
 #include "recording/selectedholders.h"
@@ -9,6 +12,38 @@
 namespace lockscope {
 
 namespace {
+
+/// An export is made for other people, so it has the short form of a key that may contain a session ID.
+QByteArray exportedKey(const QByteArray& key)
+{
+    if (isShortKey(key))
+        return key;
+    const QByteArray shortForm = shortKeyText(key).toUtf8();
+    return isShortKey(shortForm) ? shortForm : key;
+}
+
+/// A pattern has no short form, so a selection with random text in a pattern is left out.
+LockSelection exportedSelection(LockSelection selection)
+{
+    if (std::ranges::any_of(selection.matches, [](const QByteArray& glob) { return exportedKey(glob) != glob; }))
+        return {};
+    selection.key = selection.key.transform(exportedKey);
+    return selection;
+}
+
+std::shared_ptr<const LockDoubts> exportedDoubts(LockDoubts doubts)
+{
+    doubts.pattern = exportedKey(doubts.pattern);
+    return std::make_shared<const LockDoubts>(std::move(doubts));
+}
+
+/// Whether `text` repeats random text of the key, as the owner of a session's lock can.
+bool repeatsRandomTextOf(const QString& text, const QByteArray& key)
+{
+    const QString shown = displayText(key);
+    return std::ranges::any_of(randomTextsIn(shown),
+        [&](const RandomText& random) { return text.contains(QStringView(shown).sliced(random.start, random.size)); });
+}
 
 /// Others for the words of names: `a`, `b`… `z`, `aa`.
 class HiddenNames {
@@ -59,6 +94,8 @@ public:
     {
     }
     void readFrom(EntryReader& reader) { m_reader = &reader; }
+    /// The key of the lock whose tokens follow.
+    void setKey(const QByteArray& key) { m_key = key; }
     [[nodiscard]] TokenPrint printOf(const PublicToken& token) override
     {
         const TokenPrint print = printShownAs(token.bytes()).value_or(0);
@@ -73,6 +110,8 @@ public:
         for (OwnerHint& hint : holder.owner) {
             if (m_hidden)
                 hint.value = QString::fromLatin1(m_hidden->wordFor(hint.value.toUtf8()));
+            else if (repeatsRandomTextOf(hint.value, m_key))
+                hint.value = withShortKeys(hint.value, { m_key });
         }
         return holder;
     }
@@ -80,6 +119,7 @@ public:
 private:
     HiddenNames* m_hidden;
     EntryReader* m_reader = nullptr;
+    QByteArray m_key;
 };
 
 /// Copies the wanted entries, segment by segment. A segment that began before the wanted time starts with the locks
@@ -247,6 +287,8 @@ private:
         RecordedScope scope { m_scope.filters, continues };
         if (!m_options.wanted.isEverything())
             scope.filters.append({ m_options.wanted, true });
+        for (RecordedFilter& filter : scope.filters)
+            filter.selection = exportedSelection(filter.selection);
         if (m_options.hidesNames && !scope.filters.isEmpty())
             scope.filters = { { LockSelection(), true } };
         if (m_holders || std::ranges::any_of(m_scope.filters, &RecordedFilter::isOfHolders))
@@ -257,11 +299,11 @@ private:
     Copied& named(quint32 slot)
     {
         Copied& copied = m_slots.at(slot);
+        m_tokens.setKey(m_reader->nameOf(slot).key);
         if (std::exchange(copied.isNamed, true))
             return copied;
         RecordedName name = m_reader->nameOf(slot);
-        if (m_options.hidesNames)
-            name.key = m_names.nameFor(name.key);
+        name.key = m_options.hidesNames ? m_names.nameFor(name.key) : exportedKey(name.key);
         m_entries.name(slot, name);
         return copied;
     }
@@ -276,6 +318,8 @@ private:
         LockRecord record = recordOf(slot, m_reader->nameOf(slot), FamilyId::None, *wanted, nullptr);
         if (m_options.hidesNames)
             record.extras.set(&LockExtras::doubts, {});
+        else if (record.extras->doubts)
+            record.extras.set(&LockExtras::doubts, exportedDoubts(*record.extras->doubts));
         m_entries.lock(record, copied.lock ? &*copied.lock : nullptr, pastTime(m_entries.nowMs()));
         copied.lock = SharedLock(std::move(record));
     }

@@ -14,6 +14,7 @@ struct CutOptions {
 };
 
 /// Copies the recorded entries, so the export answers as its source does, and notes which locks it leaves out.
+/// A key with long random text gets its short form (base/text/shortkey.h).
 /// Writes it whole or not at all, mode 0600, in place of what was there. Errors: Storage; NoSuchKey where that time was
 /// not recorded, or the holder has no holds; Cancelled.
 [[nodiscard]] Status cutRecording(Recording& recording, const CutOptions& options, const QString& file);

@@ -41,6 +41,16 @@ Status resolveRecordedKey(Recording& recording, HistoryQuery& query)
     return {};
 }
 
+/// An export has only the short form of a key with random text.
+void resolveExportedKey(Recording& recording, HistoryQuery& query)
+{
+    HistoryQuery tried = query;
+    tried.holder.clear();
+    tried.key = shortKeyText(query.key.value_or(QByteArray())).toUtf8();
+    if (isShortKey(*tried.key) && !historyOf(recording, tried).intervals.empty())
+        query.key = tried.key;
+}
+
 /// A recording keeps fingerprints, so each reading of a token is looked up by its fingerprint.
 void resolveRecordedHolder(Recording& recording, HistoryQuery& query)
 {
@@ -67,6 +77,7 @@ Status resolveRecordedNames(Recording& recording, HistoryQuery& query, bool isKe
     const bool hasOneReading = isKeyExact && !isShortKey(query.key.value_or(QByteArray()));
     if (const Status resolved = hasOneReading ? Status() : resolveRecordedKey(recording, query); !resolved)
         return resolved;
+    resolveExportedKey(recording, query);
     resolveRecordedHolder(recording, query);
     return {};
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/shortkey.h"
 #include "recording/deltawriter.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
@@ -27,6 +28,7 @@ private Q_SLOTS:
     void aKillCostsAMomentAtMost();
     void recordingAsksTheServerNothingMore();
     void aPartGoesIntoAFileOfItsOwn();
+    void anExportHasShortKeys();
     void anExportReplacesNoLinkOrPipe();
     void whatIsNotRecordedIsSaid();
     void aSignalEndsTheReading_data();
@@ -187,7 +189,7 @@ void CliRecordingsTest::anOperatorIsNotTheHolder()
     QVERIFY(CliFixture::waitUntilRecorded(*recorder));
     QCOMPARE(run(QStringLiteral("restore 1 --yes")).status, 0);
     QVERIFY(CliFixture::waitUntilRecorded(*recorder));
-    QCOMPARE(run(action + QStringLiteral(" --act add-ttl --ttl 600000")).status, 0);
+    QCOMPARE(run(action + QStringLiteral(" --act add-ttl --ttl 600s")).status, 0);
     QVERIFY(CliFixture::waitUntilRecorded(*recorder));
 
     const QByteArray story = run(QStringLiteral("history lock:job --in ") + m_file).out;
@@ -490,6 +492,34 @@ void CliRecordingsTest::aPartGoesIntoAFileOfItsOwn()
     const CliResult history = m_cli->run({ QStringLiteral("history"), QStringLiteral("--in"), part });
     QVERIFY(history.out.contains("a:b"));
     QVERIFY(!history.out.contains("there") && !history.out.contains("web-1"));
+}
+
+void CliRecordingsTest::anExportHasShortKeys()
+{
+    const QByteArray id = "k7q2m9x4c1v8b5n3z6l0p2r4t7";
+    const QByteArray key = "PHPREDIS_SESSION:" + id + "_LOCK";
+    m_cli->ask({ "SET", key, "web-1|4711", "EX", "600" });
+    m_cli->ask({ "SET", "lock:cart:" + id, R"({"owner":")" + id + R"(","pid":7})", "EX", "600" });
+    stop(*record());
+
+    const QString exported = m_cli->path(QStringLiteral("ticket.lockrec"));
+    const auto holdsIn = [this](const QString& file, const QByteArray& selection) {
+        return run(QStringLiteral("history --json --in ") + file + QString::fromUtf8(selection)).out;
+    };
+    const QByteArray shortKey = shortKeyText(key).toUtf8();
+    for (const QByteArray& selection : QByteArrayList { "", ' ' + key, " --match *" + id + '*', " --name session" }) {
+        QCOMPARE(
+            run(QStringLiteral("history --in %1 --out %2").arg(m_file, exported) + QString::fromUtf8(selection)).status,
+            0);
+        const QByteArray holds = holdsIn(exported, {});
+        QVERIFY2(holds.contains(shortKey) && !holds.contains(id), holds.constData());
+    }
+
+    // Either form finds the lock, and a second export changes nothing.
+    const QString again = m_cli->path(QStringLiteral("again.lockrec"));
+    QCOMPARE(run(QStringLiteral("history --in %1 --out %2").arg(exported, again)).status, 0);
+    for (const QByteArray& typed : { key, shortKey })
+        QVERIFY2(holdsIn(again, ' ' + typed).contains(R"("key":")" + shortKey), typed.constData());
 }
 
 void CliRecordingsTest::anExportReplacesNoLinkOrPipe()
