@@ -34,6 +34,13 @@ OldValue ttlBeforeExtension(const LockInspection& seen, const ForeignChange& cha
     return canUndoTtlChange(lock) ? savedTtlValue(lock, seen) : OldValue();
 }
 
+/// The router repeats the read after a redirect, and after a proxy has closed the connection at an unknown command.
+bool isWorthAnotherRead(const Error& error)
+{
+    return error.serverCode == "MOVED" || error.serverCode == "ASK" || error.kind == ErrorKind::ConnectionLost
+        || error.kind == ErrorKind::Cancelled;
+}
+
 /// A value that cannot be read prevents the undo, but not the change, because a job may depend on that.
 void saveForeignHold(
     LockTarget& target, const LockInspection& seen, const ForeignChange& change, ForeignHoldHandler done)
@@ -52,9 +59,7 @@ void saveForeignHold(
 
         const ForceReleaseTarget lock { change.key, seen.family, change.token };
         target->readOldValue(lock, [hold, done = std::move(done)](const Result<OldValue>& value) mutable {
-            const bool isRedirect
-                = !value && (value.error().serverCode == "MOVED" || value.error().serverCode == "ASK");
-            if (isRedirect || (!value && value.error().kind == ErrorKind::Cancelled))
+            if (!value && isWorthAnotherRead(value.error()))
                 return done(fail(value.error()));
             hold.value = value.value_or(hold.value);
             done(std::optional(std::move(hold)));

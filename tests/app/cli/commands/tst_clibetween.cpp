@@ -24,6 +24,7 @@ private Q_SLOTS:
     void withoutScanADiagnosisReadsTheNamedKey_data();
     void withoutScanADiagnosisReadsTheNamedKey();
     void withoutMemoryAReleaseCanBeUndone();
+    void aReleaseOfAnotherHoldCanBeUndone();
     void withoutACountLocksAreShownAllTheSame();
     void aListNeedsNoCommandThatOnlyHelps_data();
     void aListNeedsNoCommandThatOnlyHelps();
@@ -74,7 +75,7 @@ void CliBetweenTest::aLockThatCouldNotBeGivenBackIsNotTaken()
 void CliBetweenTest::aReleaseThatCannotBeSentIsLeftToTheTtl()
 {
     const auto process = m_cli->start({ QStringLiteral("--uri"), m_proxy->uri(), QStringLiteral("acquire"),
-        QStringLiteral("lock:b"), QStringLiteral("--ttl"), QStringLiteral("600000"), QStringLiteral("--"),
+        QStringLiteral("lock:b"), QStringLiteral("--ttl"), QStringLiteral("600s"), QStringLiteral("--"),
         QStringLiteral("sh"), QStringLiteral("-c"), QStringLiteral("read line; exit 7") });
     QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "EXISTS", "lock:b" }), QByteArray("1"), 10'000);
     // Whoever takes a lock has sent scripts already, to see whether he may.
@@ -177,6 +178,24 @@ void CliBetweenTest::withoutMemoryAReleaseCanBeUndone()
     QCOMPARE(m_proxy->seen("DUMP"), dumps);
 }
 
+void CliBetweenTest::aReleaseOfAnotherHoldCanBeUndone()
+{
+    for (const char* command : { "TIME", "MEMORY", "HPTTL", "INFO", "OBJECT" })
+        m_proxy->closeAt(command);
+    const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
+    m_cli->ask({ "HSET", "lock:hash", thread, "1" });
+    m_cli->ask({ "PEXPIRE", "lock:hash", "600000" });
+
+    for (const auto& [key, token] : { std::pair<QByteArray, QByteArray>("lock:a", "t"), { "lock:hash", thread } }) {
+        const CliResult released = run(QString::fromLatin1("release " + key + " --json --token " + token));
+        QCOMPARE(m_cli->ask({ "EXISTS", key }), QByteArray("0"));
+        const CliResult restored
+            = run(QStringLiteral("restore %1 --reason x --yes").arg(released.json().value(u"audit_id").toInt()));
+        QVERIFY2(
+            m_cli->ask({ "EXISTS", key }) == "1", QByteArray(released.err + restored.out + restored.err).constData());
+    }
+}
+
 void CliBetweenTest::withoutACountLocksAreShownAllTheSame()
 {
     m_proxy->refuse("DBSIZE", "ERR unsupported command 'DBSIZE'");
@@ -217,7 +236,7 @@ void CliBetweenTest::anActNeedsNoCommandThatOnlyHelps()
     for (const QByteArray& command : commands)
         m_proxy->closeAt(command);
     for (const char* act :
-        { "show lock:a", "acquire lock:b --token mine --ttl 60000", "extend lock:b --token mine --ttl 60000",
+        { "show lock:a", "acquire lock:b --token mine --ttl 60s", "extend lock:b --token mine --ttl 60s",
             "release lock:b --token mine", "force-release lock:a --expect-token t --reason x --yes" }) {
         const CliResult done = run(QString::fromLatin1(act));
         const QByteArray told = act + (": " + done.err);
@@ -232,7 +251,7 @@ void CliBetweenTest::aCommandThatIsNeededIsNamed_data()
     QTest::addColumn<QString>("act");
     const QByteArrayList scripts { "EVALSHA", "EVAL" };
     QTest::newRow("show") << QByteArrayList { "TYPE" } << QStringLiteral("show lock:a");
-    QTest::newRow("extend") << scripts << QStringLiteral("extend lock:a --token t --ttl 60000");
+    QTest::newRow("extend") << scripts << QStringLiteral("extend lock:a --token t --ttl 60s");
     QTest::newRow("release") << scripts << QStringLiteral("release lock:a --token t");
     QTest::newRow("force-release") << scripts
                                    << QStringLiteral("force-release lock:a --expect-token t --reason x --yes");
