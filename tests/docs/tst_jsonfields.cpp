@@ -31,7 +31,8 @@ QJsonObject shippedSchema()
 /// The name of the definition for a command line: the command, and the option that changes its output.
 QString definitionOf(const QString& line)
 {
-    static const QRegularExpression variant(QStringLiteral(" --(at|compare|dry-run|incidents|report|stats|verify)\\b"));
+    static const QRegularExpression variant(
+        QStringLiteral(" --(at|check|compare|dry-run|incidents|report|stats|verify)\\b"));
     const QString command = line.startsWith(u"extend") ? QStringLiteral("acquire") : line.section(u' ', 0, 0);
     const QRegularExpressionMatch option = variant.match(line);
     return option.hasMatch() ? QString(command + u'-' + option.captured(1)) : command;
@@ -104,11 +105,11 @@ void JsonFieldsTest::look()
 
 void JsonFieldsTest::actOnOne()
 {
-    ask(QStringLiteral("acquire lock:own --ttl 600000 --token T"));
-    ask(QStringLiteral("extend lock:own --ttl 600000 --token T"));
+    ask(QStringLiteral("acquire lock:own --ttl 600s --token T"));
+    ask(QStringLiteral("extend lock:own --ttl 600s --token T"));
     const QStringList why { QStringLiteral("--reason"), QStringLiteral("it hangs") };
     ask(QStringLiteral("force-release lock:a --any-token --dry-run"), why);
-    ask(QStringLiteral("force-release lock:a --any-token --yes --act take-over --ttl 600000"), why);
+    ask(QStringLiteral("force-release lock:a --any-token --yes --act take-over --ttl 600s"), why);
 
     // Takes a cluster, and a lock over several of its slots.
     ForceReleaseResult partly;
@@ -118,7 +119,7 @@ void JsonFieldsTest::actOnOne()
 
 void JsonFieldsTest::actOnAGroup()
 {
-    askGroup(QStringLiteral("acquire lock:group --ttl 600000 --token T"));
+    askGroup(QStringLiteral("acquire lock:group --ttl 600s --token T"));
     const QStringList why { QStringLiteral("--reason"), QStringLiteral("it hangs") };
     askGroup(QStringLiteral("force-release lock:group --any-token --dry-run"), why);
     const QList<QJsonObject> ended
@@ -196,6 +197,14 @@ void JsonFieldsTest::readOtherReports()
 {
     const QString recording = sourceDir("/tests/core/recording/samples/release-0.7.0/server.lockrec");
     QVERIFY(!ask(QStringLiteral("history --incidents"), { QStringLiteral("--in"), recording }).isEmpty());
+
+    const QString rules = m_cli->path(QStringLiteral("checked.conf"));
+    for (const auto& [filter, faults] : { std::pair("held>10m", 0), std::pair("held>>", 1) }) {
+        QVERIFY(writeFile(rules, QByteArray("[rule slow]\nfilter = ") + filter));
+        const QJsonObject checked = ask(QStringLiteral("alerts --check"), { QStringLiteral("--rules"), rules });
+        QCOMPARE(checked.value(u"file").toString(), rules);
+        QCOMPARE(objectsIn(checked, "faults").size(), faults);
+    }
 
     ask(QStringLiteral("connections add saved"), m_group);
     QVERIFY(!objectsIn(ask(QStringLiteral("connections")), "connections").isEmpty());

@@ -2,6 +2,7 @@
 #include "alerts/hookcommand.h"
 #include "alerts/rehearsedlog.h"
 #include "base/durationtext.h"
+#include "base/text/jsonwriter.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/hooktest.h"
@@ -23,6 +24,14 @@ namespace lockscope::cli {
 namespace {
 
 constexpr int faultyRulesStatus = 2;
+
+void writeRuleFaults(JsonWriter& json, QByteArrayView name, const QList<AlertFileFault>& faults)
+{
+    json.objects(name, faults, [&json](const AlertFileFault& fault) {
+        json.field("line", fault.line);
+        json.field("message", fault.message);
+    });
+}
 constexpr qsizetype hooksShown = 5;
 
 /// In JSON, every alert carries the blind spots. Scripts take empty output for an all-clear, so a line without an alert
@@ -159,11 +168,22 @@ Result<int> AlertsCommand::checkRules(Session& session) const
         return fail(contents.error());
     const QString path = rulesFile(m_rulesFile);
     const QList<AlertFileFault> errors = contents->faults + missingHookPrograms(contents->hooks);
+    const auto on = std::ranges::count_if(contents->rules, &AlertRule::isOn);
+    if (invocation().json) {
+        session.write(jsonLine([&](JsonWriter& json) {
+            json.field("file", path);
+            json.field("enabled_rules", qint64(on));
+            json.field("hooks", qint64(contents->hooks.size()));
+            writeRuleFaults(json, "faults", errors);
+            writeRuleFaults(json, "doubts", contents->doubts);
+        }));
+    }
     for (const AlertFileFault& fault : errors + contents->doubts)
         session.complain(faultText(fault, path));
     if (!errors.isEmpty())
         return faultyRulesStatus;
-    const auto on = std::ranges::count_if(contents->rules, &AlertRule::isOn);
+    if (invocation().json)
+        return 0;
     session.note(Cli::tr("%1 has no errors (enabled rules: %2, hooks: %3)")
                      .arg(path, QString::number(on), QString::number(contents->hooks.size())));
     return 0;

@@ -42,6 +42,8 @@ private:
     void readEntry(const ConfLine<QByteArrayView>& line);
     void checkNames();
     void addFault(int line, const QString& message) { m_contents.faults.append({ line, message }); }
+    /// Every further section would repeat the message.
+    void addLimitFault(const QString& message);
 
     const QString m_fileName;
     const bool m_isShipped; // no other families are known yet
@@ -83,6 +85,12 @@ FamilyFileContents Parser::parse(const QByteArray& text)
     sortByLine(m_contents.faults);
     sortByLine(m_contents.doubts);
     return std::move(m_contents);
+}
+
+void Parser::addLimitFault(const QString& message)
+{
+    if (!std::ranges::contains(m_contents.faults, message, &FamilyFileFault::message))
+        addFault(m_line, message);
 }
 
 void Parser::checkNames()
@@ -131,8 +139,8 @@ void Parser::beginSection(QByteArrayView line)
                 .arg(QString::fromLatin1(name))
                 .arg(same->line));
     if (isFamily && m_contents.families.size() == maximumDeclaredFamilies)
-        return addFault(
-            m_line, FamilyFileText::tr("the file declares more than %1 families").arg(maximumDeclaredFamilies));
+        return addLimitFault(
+            FamilyFileText::tr("the file declares more than %1 families").arg(maximumDeclaredFamilies));
     m_skipping = false;
     m_section = std::make_unique<FamilySection>(
         isFamily ? FamilySection::Kind::Family : FamilySection::Kind::Owner, name, m_line, m_fileName);
@@ -149,7 +157,7 @@ void Parser::beginGroup(const QByteArray& name)
                 .arg(QString::fromLatin1(name))
                 .arg(same->line));
     if (m_contents.groups.size() == maximumDeclaredGroups)
-        return addFault(m_line, FamilyFileText::tr("the file declares more than %1 groups").arg(maximumDeclaredGroups));
+        return addLimitFault(FamilyFileText::tr("the file declares more than %1 groups").arg(maximumDeclaredGroups));
     m_skipping = false;
     m_section = std::make_unique<FamilySection>(FamilySection::Kind::Group, name, m_line, m_fileName);
 }

@@ -2,6 +2,7 @@
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/messagetexts.h"
+#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -17,6 +18,7 @@ private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void listsAllFamilies();
+    void aLimitIsNamedOnce();
     void checksAFile();
     void previewsWhatMatches();
     void listShowAndReleaseKnowThem();
@@ -53,6 +55,22 @@ QString CliFamiliesTest::write(const QByteArray& text, const QString& name)
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size())
         return {};
     return file.fileName();
+}
+
+void CliFamiliesTest::aLimitIsNamedOnce()
+{
+    QByteArray text;
+    for (int i = 0; i < 1100; ++i) {
+        const QByteArray name = QByteArray::number(i);
+        text += "[family f" + name + "]\nkey = app" + name + ":<id>:lock\n[group g" + name + "]\nkey = g" + name
+            + ":*\nrole = leader\n";
+    }
+    const QString file = m_cli->path(QStringLiteral("many.conf"));
+    QVERIFY(writeFile(file, text));
+
+    const CliResult result = m_cli->run({ QStringLiteral("families"), QStringLiteral("--check"), file });
+    QCOMPARE(result.status, 2);
+    QCOMPARE(result.err.count("the file declares more than"), 2);
 }
 
 void CliFamiliesTest::listsAllFamilies()
