@@ -11,6 +11,7 @@
 #include "families/model/ownerhints.h"
 #include "table/brieflocks.h"
 #include "table/filtersyntax.h"
+#include "table/holdernames.h"
 #include "table/lockorder.h"
 
 #include <algorithm>
@@ -61,6 +62,11 @@ QByteArray loweredUtf8(const QString& text) { return text.toUtf8().toLower(); }
 bool ownerContains(const QString& owner, const QByteArray& lowerNeedle)
 {
     return !owner.isEmpty() && owner.contains(QString::fromUtf8(lowerNeedle), Qt::CaseInsensitive);
+}
+
+bool hasWholeWords(const QString& text, const QByteArray& words)
+{
+    return indexOfWholeWords(text, QString::fromUtf8(words)) >= 0;
 }
 
 bool isSuspect(const LockRecord& record, const QByteArray& beginning)
@@ -120,7 +126,8 @@ LockFilter::Term LockFilter::keyTerm(const FilterClause& clause)
 
 LockFilter::Term LockFilter::holderTerm(const FilterClause& clause)
 {
-    Term term = textTerm(Term::Kind::Holder, clause.value);
+    const bool isOfToken = clause.text.startsWith(u"token", Qt::CaseInsensitive);
+    Term term = textTerm(isOfToken ? Term::Kind::Token : Term::Kind::Holder, clause.value);
     if (clause.op == FilterOperator::Whole) {
         term.kind = Term::Kind::HolderGlob;
     } else if (clause.op == FilterOperator::Exact) {
@@ -183,6 +190,29 @@ LockFilter LockFilter::parse(const QString& text)
     return filter;
 }
 
+LockFilter LockFilter::withWholeHolderWords() const
+{
+    LockFilter filter = *this;
+    for (Term& term : filter.m_terms) {
+        if (term.kind == Term::Kind::Holder && !term.isExcluded)
+            term.kind = Term::Kind::HolderWords;
+    }
+    return filter;
+}
+
+QStringList LockFilter::wholeHolderWords() const
+{
+    QStringList words;
+    for (const Term& term : m_terms) {
+        if (term.kind != Term::Kind::HolderWords)
+            continue;
+        words += QString::fromUtf8(term.bytes);
+        for (const QByteArray& reading : term.others)
+            words += QString::fromUtf8(reading);
+    }
+    return words;
+}
+
 QList<Milliseconds> LockFilter::ageThresholds() const
 {
     QList<Milliseconds> ages;
@@ -238,8 +268,7 @@ bool LockFilter::namesKeyOrHolder(const LockRecord& record) const
         // Free text also matches any part of a key or a token.
         if (term.kind == Kind::Text)
             return !term.shown.isEmpty() || term.bytes == record.key.toLower() || term.bytes == record.token.toLower();
-        const bool isOfHolder
-            = term.kind == Kind::Holder || term.kind == Kind::HolderGlob || term.kind == Kind::HolderExact;
+        const bool isOfHolder = term.kind >= Kind::Holder && term.kind <= Kind::HolderExact;
         return term.kind == Kind::KeyExact || (isOfHolder && !globMatchesAll(term.bytes));
     });
 }
@@ -276,12 +305,18 @@ bool LockFilter::holdsForText(const Term& term, const LockRecord& record)
     const auto isShownSo = [&term](const QByteArray& bytes) {
         return !term.shown.isEmpty() && (isShortenedFrom(term.shown, bytes) || hasFingerprint(bytes, term.shown));
     };
+    const bool needsWords = term.kind == Term::Kind::HolderWords;
     const auto isIn = [&](const QByteArray& bytes) {
-        return anyReading([&bytes](const QByteArray& reading) { return contains(bytes, reading); }) || isShownSo(bytes);
+        return isShownSo(bytes) || anyReading([&](const QByteArray& reading) {
+            return contains(bytes, reading) && (!needsWords || hasWholeWords(QString::fromUtf8(bytes), reading));
+        });
     };
     const QString& owner = record.extras->owner;
-    const auto isInOwner
-        = [&] { return anyReading([&owner](const QByteArray& reading) { return ownerContains(owner, reading); }); };
+    const auto isInOwner = [&] {
+        return anyReading([&](const QByteArray& reading) {
+            return needsWords ? hasWholeWords(owner, reading) : ownerContains(owner, reading);
+        });
+    };
     const auto anyToken = [&record](const auto& matches) {
         return (record.hasToken && matches(record.token))
             || (record.extras->holders && std::ranges::any_of(*record.extras->holders, matches, &LockHolder::token));
@@ -293,12 +328,15 @@ bool LockFilter::holdsForText(const Term& term, const LockRecord& record)
     };
     if (term.kind == Term::Kind::Text)
         return isIn(record.key) || (record.hasToken && isIn(record.token)) || isInOwner();
-    if (term.kind == Term::Kind::Holder)
+    if (term.kind == Term::Kind::Holder || term.kind == Term::Kind::Token || needsWords)
         return anyToken(isIn) || isInOwner();
     const auto isOfProcess = [&](const QByteArray& token) { return isWhole(processKeyOf(record.family, token)); };
     if (term.kind == Term::Kind::HolderExact && term.exact.startsWith(processKeyPrefix) && anyToken(isOfProcess))
         return true;
-    return anyToken(isWhole) || (!owner.isEmpty() && isWhole(owner.toUtf8()));
+    if (anyToken(isWhole) || (!owner.isEmpty() && isWhole(owner.toUtf8())))
+        return true;
+    return term.kind == Term::Kind::HolderGlob
+        && std::ranges::any_of(shownHolderNames(record), isWhole, [](const QString& name) { return name.toUtf8(); });
 }
 
 bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime now)
@@ -309,6 +347,8 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
         return false;
     case Term::Kind::Text:
     case Term::Kind::Holder:
+    case Term::Kind::HolderWords:
+    case Term::Kind::Token:
     case Term::Kind::HolderGlob:
     case Term::Kind::HolderExact:
         return holdsForText(term, record);

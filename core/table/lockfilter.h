@@ -40,6 +40,11 @@ public:
     /// token. It does not say whether the filter accepts the lock.
     [[nodiscard]] bool namesKeyOrHolder(const LockRecord& record) const;
     [[nodiscard]] bool accepts(const LockRecord& record, SteadyTime now) const;
+    /// For a selection that is acted on: each `holder:`, `host:` and `owner:` term that is not negated must match whole
+    /// words, so that `web-3` no longer matches `web-31`.
+    [[nodiscard]] LockFilter withWholeHolderWords() const;
+    /// The values of those terms in lower case, if the filter came from withWholeHolderWords().
+    [[nodiscard]] QStringList wholeHolderWords() const;
     /// Leaves out the young locks of these names as well; null: none.
     void foldBrief(std::shared_ptr<const BriefNames> names) { m_brief = std::move(names); }
 
@@ -55,6 +60,8 @@ private:
             Mode,
             Type,
             Holder,
+            HolderWords,
+            Token,
             HolderGlob,
             HolderExact,
             Renewals,
@@ -68,7 +75,7 @@ private:
             HeldAbove
         };
         Kind kind = Kind::Text;
-        QByteArray bytes; ///< lower-case for Text and Holder
+        QByteArray bytes; ///< lower-case for Text, Holder, HolderWords and Token
         Milliseconds duration { 0 };
         qint64 least = 0; ///< of a count
         qint64 most = 0;

@@ -410,6 +410,8 @@ void TestAcl::everyGrantIsNeeded_data()
     QTest::addColumn<QByteArray>("grant");
     for (auto line = m_lines.cbegin(); line != m_lines.cend(); ++line) {
         for (const QByteArray& word : line.value()) {
+            if (word == "+exists" || word == "+dump" || word == "+restore")
+                continue; // an undo needs the audit log, so tst_aclactions has these
             if (word.startsWith('+') || word.startsWith('~') || word.startsWith('%') || word.startsWith('&'))
                 QTest::addRow("%s without %s", line.key().constData(), word.constData()) << line.key() << word;
         }
@@ -447,7 +449,6 @@ void TestAcl::furtherRightsAreThoseOfTheRecipes()
     QCOMPARE(further.size(), 1);
     const Words grants = grantsOf(further.first());
     const QSet<QByteArray> granted(grants.cbegin(), grants.cend());
-    needed.insert("+exists"); // stands there and around an act, as either may be left out
     const QByteArray difference
         = (needed - granted).values().join(' ') + " missing, too many: " + (granted - needed).values().join(' ');
     QVERIFY2(granted == needed, difference.constData());

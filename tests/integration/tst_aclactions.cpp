@@ -38,6 +38,7 @@ private Q_SLOTS:
     void readsAndDiagnoses();
     void usesOwnLocks();
     void actsOnOtherLocks();
+    void theBareRuleHasAnUndo();
     void restoresOneHolder();
     void aDeniedChannelListIsABlindSpot();
 
@@ -146,6 +147,20 @@ void AclActionsTest::actsOnOtherLocks()
     m_cli->ask({ "ACL", "SETUSER", manager, "-eval", "-evalsha" });
     act(job);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:job" }), "0"_ba);
+}
+
+void AclActionsTest::theBareRuleHasAnUndo()
+{
+    QFETCH_GLOBAL(const bool, everyKey);
+    for (const QByteArray& denied : { ""_ba, "+exists"_ba, "+dump"_ba, "+restore"_ba }) {
+        AclWords rule = adapted(aclLines(aclManual).value(manager), 0, everyKey);
+        rule.removeAll(denied);
+        QCOMPARE(m_cli->ask(rule), "OK"_ba);
+        m_cli->ask({ "SET", "lock:job", "worker-3:4242", "PX", "600000" });
+
+        const QByteArray failure = undo(act("lock:job --expect-token worker-3:4242"));
+        QVERIFY2(failure.isEmpty() == denied.isEmpty(), QByteArray(denied + failure).constData());
+    }
 }
 
 void AclActionsTest::restoresOneHolder()

@@ -26,6 +26,7 @@
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
+#include "operations/release/selectedhosts.h"
 #include "reports/countertext.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
@@ -395,10 +396,9 @@ ForceReleaseCommand::ForceReleaseCommand()
         Cli::tr("force-release another client's locks"),
         { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
               Cli::tr("preview a release: show its effect, the holder and the holder's recent activity") },
-            { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
+            { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks held by a failed host") } } })
 {
-    invocation().savedProductionUse = SavedProductionUse::Apply;
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
@@ -439,8 +439,8 @@ void ForceReleaseCommand::addActs()
         Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
                 "also --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    Option ttl = ttlOption(invocation(), m_ttl,
-        Cli::tr("new TTL, for actions that set one; hand-back also accepts never"), TtlWarning::OthersLock);
+    Option ttl
+        = ttlOption(invocation(), m_ttl, Cli::tr("new TTL, for actions that set one; hand-back also accepts never"));
     ttl.read = [this, readTime = std::move(ttl.read)](const QString& typed) -> Status {
         if (typed != u"never")
             return readTime(typed);
@@ -641,6 +641,11 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
         many.release->decide([&](ReleaseReview& listed) { useListedLocks(session, listed, *snapshot); });
     if (const Status looked = lookAtLocks(session, *many.release); !looked)
         return fail(looked.error());
+    const SelectedHosts hosts(m_filter.value_or(LockFilter()), many.release->review().withWritesConfirmed());
+    if (const Status oneHost = asks() ? Status() : hosts.checkUnattended(); !oneHost)
+        return fail(oneHost.error());
+    if (const QString warning = hosts.warning(); !warning.isEmpty())
+        session.complain(warning);
     return many;
 }
 

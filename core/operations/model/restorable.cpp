@@ -27,17 +27,26 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     return *obstacle == '\0' ? QString() : text(obstacle);
 }
 
-Error unsavableDataError()
+Error unsavableDataError(OldValueState value)
 {
+    const QString why = value == OldValueState::TooLarge
+        ? QCoreApplication::translate("lockscope::Restore", "its value is too large to save for an undo")
+        : QCoreApplication::translate(
+            "lockscope::Restore", "its value cannot be read for an undo (for example, because DUMP is not permitted)");
     return makeError(ErrorKind::Usage,
         textForProgram(QCoreApplication::translate("lockscope::Restore",
-                           "the key is not recognized as a lock, and its value is too large to save for an undo. To "
-                           "release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or "
-                           "mark it first with families --mark KEY lock"),
+                           "the key is not recognized as a lock, and %1. To release it anyway, pass its KEY in a "
+                           "terminal without --yes and type the confirmation, or mark it first with families --mark "
+                           "KEY lock"),
             QCoreApplication::translate("lockscope::Restore",
-                "the key is not recognized as a lock, and its value is too large to save for an undo. To release it "
-                "anyway, select only this key and type the confirmation, or mark it as a lock")));
+                "the key is not recognized as a lock, and %1. To release it anyway, select only this key and type the "
+                "confirmation, or mark it as a lock"))
+            .arg(why));
 }
+
+bool isUnsavable(OldValueState value) { return value == OldValueState::TooLarge || value == OldValueState::Unreadable; }
+
+bool removesValue(LockAct act) { return act == LockAct::Release || act == LockAct::TakeOver; }
 
 QString restoreCaution(FamilyId family)
 {

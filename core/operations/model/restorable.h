@@ -9,8 +9,12 @@ namespace lockscope {
 /// Why `restore` could not bring back a lock of this family that was released with such an old value, for people;
 /// empty: it could. An unknown family counts as the plain one.
 [[nodiscard]] QString restoreObstacle(FamilyId family, OldValueState value);
-/// The refusal to release a key that may be data and is too large to save, without a typed confirmation.
-[[nodiscard]] Error unsavableDataError();
+/// The refusal to release a key that may be data and whose value was not saved, without a typed confirmation.
+[[nodiscard]] Error unsavableDataError(OldValueState value);
+/// Whether the key has a value, but the audit log cannot keep it.
+[[nodiscard]] bool isUnsavable(OldValueState value);
+/// Whether the action deletes or overwrites the key's value.
+[[nodiscard]] bool removesValue(LockAct act);
 /// Why a restored lock with a TTL may not protect its holder until the work ends. Translated; empty if nothing is
 /// known.
 [[nodiscard]] QString restoreCaution(FamilyId family);

@@ -332,10 +332,9 @@ std::optional<Error> ForceReleaseBatch::silenceAt(qsizetype index) const
 std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
 {
     const OldValueState state = m_intents.at(index).oldValueState;
-    if (state == OldValueState::TooLarge && m_request.targets.at(index).mayBeData)
-        return unsavableDataError();
-    const bool isKept = state != OldValueState::TooLarge && state != OldValueState::Unreadable;
-    if (isKept || m_request.evenIfLost || m_request.targets.at(index).act != LockAct::Release)
+    if (isUnsavable(state) && m_request.targets.at(index).mayBeData)
+        return unsavableDataError(state);
+    if (!isUnsavable(state) || m_request.evenIfLost || m_request.targets.at(index).act != LockAct::Release)
         return {};
     return makeError(ErrorKind::NotSupported,
         QCoreApplication::translate("lockscope::Restore",

@@ -355,7 +355,7 @@ ReleaseForecast ReleasePlanner::forecastIfConfirmed(const ReleaseCandidate& cand
             makeError(ErrorKind::Usage,
                 ReviewText::tr("the lock has no token, so it can only be released without a token check")) };
     if (m_isUnattended && losesData(candidate))
-        return { ReleaseOutcome::Refused, unsavableDataError() };
+        return { ReleaseOutcome::Refused, unsavableDataError(*candidate.impact->oldValue) };
     if (std::optional<Error> refusal
         = predictedRefusal(commonTarget(candidate), candidate.found, serverFacts(candidate)))
         return { ReleaseOutcome::Refused, std::move(refusal) };
@@ -382,8 +382,8 @@ QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCau
 
 bool ReleasePlanner::losesData(const ReleaseCandidate& candidate) const
 {
-    const bool isTooLarge = candidate.impact && candidate.impact->oldValue == OldValueState::TooLarge;
-    return m_act.act == LockAct::Release && isTooLarge && mayBeApplicationData(candidate);
+    const bool lacksUndo = candidate.impact && isUnsavable(candidate.impact->oldValue.value_or(OldValueState::Kept));
+    return removesValue(m_act.act) && lacksUndo && mayBeApplicationData(candidate);
 }
 
 ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidate) const
@@ -397,11 +397,11 @@ ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidat
     // In a quorum, only one master was asked. The others decide when the script arrives.
     const ReleaseImpact* facts = serverFacts(candidate);
     target.withoutScript = facts && facts->scriptsDisabled && candidate.found.nodes.isEmpty();
-    if (m_act.act == LockAct::Release) {
+    if (m_act.act == LockAct::Release)
         target.family = releasingFamily(candidate, m_chosenFamily);
-        // A confirmation covers only a size that the preview has shown.
-        target.mayBeData = mayBeApplicationData(candidate) && (m_isUnattended || !losesData(candidate));
-    }
+    // A confirmation covers only a loss that the preview has shown.
+    target.mayBeData
+        = removesValue(m_act.act) && mayBeApplicationData(candidate) && (m_isUnattended || !losesData(candidate));
     if (m_act.act == LockAct::HandBack && !m_act.newToken.isEmpty()) {
         target.newToken = m_act.newToken;
     } else if (m_act.act == LockAct::HandBack) {

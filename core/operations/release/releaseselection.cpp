@@ -123,6 +123,7 @@ ReleaseSelection ReleaseSelection::ofListing(
     const QList<LockRecord>& locks, const WatchStatus& status, const Rules& rules, SteadyTime now)
 {
     ReleaseSelection selection(status, rules, now);
+    selection.m_rules.filter = rules.filter.withWholeHolderWords();
     selection.m_coverage = coverageOf(status);
     const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
     QByteArrayList unmeasured;
@@ -141,7 +142,7 @@ ReleaseSelection ReleaseSelection::ofListing(
         }
         if (!isLock && !rules.includesPossible)
             selection.m_possible += selection.matches(lock) ? 1 : 0;
-        else if (dependsOnUnmeasuredCount(rules.filter, lock, now))
+        else if (dependsOnUnmeasuredCount(selection.m_rules.filter, lock, now))
             unmeasured.append(lock.key);
         else if (hasAgeCondition)
             selection.addByAge(lock, false);

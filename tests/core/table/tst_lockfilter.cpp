@@ -13,6 +13,7 @@ class TestLockFilter : public QObject {
 private Q_SLOTS:
     void accepts_data();
     void accepts();
+    void aShownHostOrProcessIsAWholeHolder();
     void locksWithoutTtl();
     void tokenlessLocks();
     void binaryKeys();
@@ -140,6 +141,24 @@ void TestLockFilter::accepts()
     QFETCH(QString, text);
     QFETCH(bool, accepted);
     QCOMPARE(LockFilter::parse(text).accepts(sample(), now), accepted);
+}
+
+void TestLockFilter::aShownHostOrProcessIsAWholeHolder()
+{
+    const auto isHolder = [](const char* owner, const char* name) {
+        LockRecord lock = sample();
+        lock.extras.set(&LockExtras::owner, QString::fromUtf8(owner));
+        return LockFilter::parse(QStringLiteral("holder:=\"%1\"").arg(QString::fromUtf8(name))).accepts(lock, now);
+    };
+    const char* decoded = "ann@web-3 · pid 42 · thread main";
+    for (const char* name : { "web-3", "WEB-3", "ann@web-3", "web-3:42", "web-3:*", "ann@web-3 · pid 42" })
+        QVERIFY2(isHolder(decoded, name), name);
+    for (const char* name : { "web", "ann", "42", "web-3:4", "main", "thread main" })
+        QVERIFY2(!isHolder(decoded, name), name);
+
+    for (const char* name : { "web-1", "billing", "8f2a4c10" })
+        QVERIFY2(isHolder("web-1/billing (10.0.3.7:5000) · 8f2a4c10 · thread 74", name), name);
+    QVERIFY(!isHolder("probably web-1 (10.0.3.7:5000)", "web-1"));
 }
 
 void TestLockFilter::locksWithoutTtl()

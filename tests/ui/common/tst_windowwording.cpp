@@ -63,6 +63,7 @@ void WindowWordingTest::noTextAdvisesAnOption()
         u"core/connections/givenpassword.cpp"_s, u"core/trace/node/capturefilter.cpp"_s,
         u"core/reports/tracetext.cpp"_s, u"core/reports/diagnosisreport.cpp"_s,
         u"core/reports/diagnosis/answerreport.cpp"_s, u"core/reports/diagnosis/reportentries.cpp"_s,
+        u"core/operations/release/selectedhosts.cpp"_s,
         u"core/connections/suggestedcommand.cpp"_s, // the advice is about a command of the CLI
         // The next function checks these.
         u"core/errors/diagnosis.cpp"_s, u"core/errors/errortext.cpp"_s

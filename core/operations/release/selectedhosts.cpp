@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/selectedhosts.h"
+
+#include "base/text/bytetext.h"
+#include "base/text/randomtext.h"
+#include "families/model/ownerhints.h"
+#include "families/publictoken.h"
+#include "operations/release/releasereview.h"
+#include "table/holdernames.h"
+#include "table/lockfilter.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <optional>
+
+namespace lockscope {
+
+namespace {
+
+struct SelectedHostText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::ReleaseSelection)
+};
+
+struct HostOfHold {
+    QString name;
+    QString pattern; ///< for `holder:=`
+};
+
+bool isHostNameCharacter(QChar c) { return c.isLetterOrNumber() || c == u'-' || c == u'.' || c == u'_'; }
+
+/// For a token that Lockscope cannot decode: the name of which `words` are a part, without the token's random text.
+std::optional<HostOfHold> nameAroundWords(const QString& token, const QString& words)
+{
+    const qsizetype at = indexOfWholeWords(token, words);
+    if (at < 0)
+        return {};
+
+    // Random text can begin with a part of the name, because it may contain hyphens.
+    const QList<RandomText> randomTexts = randomTextsIn(token);
+    const auto continuesName = [&](qsizetype index) {
+        const auto covers = [index](const RandomText& random) {
+            return !random.mayBeHost && index >= random.start && index < random.start + random.size;
+        };
+        return isHostNameCharacter(token[index]) && std::ranges::none_of(randomTexts, covers);
+    };
+    qsizetype start = at;
+    qsizetype end = at + words.size();
+    while (start > 0 && continuesName(start - 1))
+        --start;
+    while (end < token.size() && continuesName(end))
+        ++end;
+
+    const QString name = token.sliced(start, end - start);
+    const auto separatorAt
+        = [&token](qsizetype index) { return token[index].isLetterOrNumber() ? QString() : QString(token[index]); };
+    const QString before = start > 0 ? QString(u'*' + separatorAt(start - 1)) : QString();
+    const QString after = end < token.size() ? QString(separatorAt(end) + u'*') : QString();
+    return HostOfHold { name, before + name + after };
+}
+
+std::optional<HostOfHold> hostOfHold(const LockRecord& lock, const QByteArray& token, const QStringList& words)
+{
+    const QList<OwnerHint> hints = PublicToken(lock.family, lock.key, token).ownerHints();
+    const QString traced = token == lock.token ? lock.extras->tracedHost : QString();
+    for (const QString& name : { hintValue(hints, "host"), traced, hintValue(hints, "owner") }) {
+        if (!name.isEmpty())
+            return HostOfHold { name, name };
+    }
+    for (const QString& one : words) {
+        if (std::optional<HostOfHold> host = nameAroundWords(displayText(token), one))
+            return host;
+    }
+    return {};
+}
+
+QString wholeHolderTerm(QString pattern)
+{
+    const bool needsQuotes = pattern.contains(u' ') || pattern.contains(u'"');
+    return QStringLiteral("holder:=")
+        + (needsQuotes ? QString(u'"' + pattern.replace(u'"', QStringLiteral("\\\"")) + u'"') : pattern);
+}
+
+} // namespace
+
+SelectedHosts::SelectedHosts(const LockFilter& filter, const ReleaseReview& review)
+{
+    const QStringList words = filter.withWholeHolderWords().wholeHolderWords();
+    m_typed = words.value(0);
+    for (qsizetype i = 0; i < review.count() && !words.isEmpty(); ++i) {
+        if (!review.forecast(i).isSent())
+            continue;
+        const LockRecord& lock = review.at(i).seen;
+        const QByteArrayList meant = review.holdersAt(i);
+        for (const QByteArray& token : meant.isEmpty() ? QByteArrayList { lock.token } : meant) {
+            if (const std::optional<HostOfHold> host = hostOfHold(lock, token, words))
+                m_patterns.insert(host->name.toLower(), host->pattern);
+        }
+    }
+}
+
+QString SelectedHosts::namesText() const
+{
+    constexpr qsizetype mostNamed = 20;
+    QStringList names = m_patterns.keys().mid(0, mostNamed);
+    if (m_patterns.size() > mostNamed)
+        names += QStringLiteral("...");
+    return names.join(QStringLiteral(", "));
+}
+
+QString SelectedHosts::warning() const
+{
+    if (m_patterns.size() < 2)
+        return {};
+    return SelectedHostText::tr("the filter selects the locks of %1 hosts: %2")
+        .arg(QString::number(m_patterns.size()), namesText());
+}
+
+Status SelectedHosts::checkUnattended() const
+{
+    if (m_patterns.size() < 2)
+        return {};
+    return fail(ErrorKind::Usage,
+        SelectedHostText::tr(
+            "%1. With --yes, name the host exactly, as in %2. To select several hosts, use := with a *")
+            .arg(warning(), wholeHolderTerm(m_patterns.value(m_typed, m_patterns.first()))));
+}
+
+} // namespace lockscope
