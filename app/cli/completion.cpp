@@ -209,8 +209,11 @@ Proposals proposalsFor(const QStringList& words)
         return valuesOf(*place.option, place);
     Proposals proposals;
     const auto addOptions = [&proposals](const std::vector<OptionWord>& options) {
-        for (const OptionWord& option : options)
-            proposals.add(option.name, option.summary);
+        for (const OptionWord& option : options) {
+            // A command that writes describes --arm itself.
+            if (!std::ranges::contains(proposals.words, option.name, &std::pair<QString, QString>::first))
+                proposals.add(option.name, option.summary);
+        }
     };
     if (!place.isBehindDashes && typed.startsWith(u'-')) {
         const OptionWord* option = typed.contains(u'=') ? findOption(grammar, place, typed) : nullptr;

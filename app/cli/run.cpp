@@ -114,7 +114,7 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
 
 Result<int> runWithWholeKeys(Command& command, Session& session)
 {
-    if (const Status guarded = applySavedMasters(session); !guarded)
+    if (const Status guarded = applySavedMasters(session, session.invocation()); !guarded)
         return fail(guarded.error());
 
     const bool hasKeys = QByteArrayView(command.facts().synopsis).contains("KEY");

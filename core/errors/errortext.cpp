@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "errors/errortext.h"
 
-#include "base/platform/hostsystem.h"
 #include "base/text/programtext.h"
+#include "base/text/shellword.h"
 #include "errors/diagnosis.h"
 
 #include <QCoreApplication>
@@ -253,11 +253,11 @@ QString hintOfKind(ErrorKind kind)
 QString errorHint(const Error& error)
 {
     if (error.specialCase == ErrorCase::SavedAsReadOnly && !isWindowProgram())
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-                              "nothing was sent because the saved connection %1 is read-only, and --arm does not "
-                              "override that setting. To allow writes, turn off Read-only in the connection dialog, or "
-                              "set \"read_only\": false in %2"))
-            .arg(error.savedConnection, configFolder() + QStringLiteral("/connections.json"));
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText",
+                "nothing was sent because the saved connection %1 is read-only, and --arm does not "
+                "override that setting. To allow writes, run: lockscope-cli connections add %2 --writable"))
+            .arg(error.savedConnection, shellWord(error.savedConnection.toUtf8()));
     if (error.specialCase == ErrorCase::InProduction)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use a development or staging environment"));
     if (error.specialCase == ErrorCase::PortInUse)

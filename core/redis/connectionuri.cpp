@@ -8,6 +8,7 @@
 #include "redis/link/sshdestination.h"
 #include "redis/pastedaddress.h"
 #include "redis/redistext.h"
+#include "redis/uridatabase.h"
 #include "redis/urioption.h"
 
 #include <QRegularExpression>
@@ -100,6 +101,7 @@ bool hasMisplacedAt(const QString& path, const QString& query)
 class UriReader {
 public:
     Result<ConnectionSpec> read(const QString& uri);
+    [[nodiscard]] bool namesDatabase() const { return m_namesDatabase; }
 
 private:
     Status readScheme(const QString& name);
@@ -130,6 +132,7 @@ private:
     QString m_pathMaster; // `/mymaster/0`
     std::optional<QString> m_givenUser; // as options
     Secret m_givenPassword;
+    bool m_namesDatabase = false;
 };
 
 Result<ConnectionSpec> UriReader::read(const QString& text)
@@ -310,6 +313,7 @@ Status UriReader::readDatabase(const QString& text)
         m_spec.database = text.toInt(&ok);
     if (!ok || m_spec.database == std::numeric_limits<int>::max())
         return wrong(RedisText::tr("the database must be a non-negative integer"));
+    m_namesDatabase = true;
     return {};
 }
 
@@ -553,6 +557,12 @@ Status UriReader::finish()
 } // namespace
 
 Result<ConnectionSpec> parseConnectionUri(const QString& uri) { return UriReader().read(uri); }
+
+bool namesDatabase(const QString& uri)
+{
+    UriReader reader;
+    return reader.read(uri) && reader.namesDatabase();
+}
 
 Result<QList<ConnectionSpec>> parseConnectionUris(const QString& text)
 {

@@ -31,13 +31,16 @@ public:
             m_sources + QStringLiteral("/resources/adapters/") + file };
     }
     /// `options` are separated by spaces. The timeout suits a loaded machine, unless they set another. The
-    /// checks are skipped, unless an option is about them.
-    [[nodiscard]] static QStringList arguments(const QString& options, const QStringList& command)
+    /// checks are skipped, unless an option is about them. The server is the fixture's, unless they name another.
+    [[nodiscard]] QStringList arguments(const QString& options, const QStringList& command) const
     {
+        const QString variable = environment().value(QStringLiteral("LOCKSCOPE_URI"));
+        const QString server = options.contains(u"--uri") ? QString() : QString(QStringLiteral(" --uri ") + variable);
         const QString timeout = options.contains(u"--timeout") ? QString() : QStringLiteral(" --timeout 60000");
         const bool wantsChecks = options.contains(u"--check-adapter") || options.contains(u"--fail-on-findings");
         const QString checks = wantsChecks ? QString() : QStringLiteral(" --no-checks");
-        return QString(QStringLiteral("stress --adapter ") + options + timeout + checks + QStringLiteral(" --"))
+        return QString(
+                   QStringLiteral("stress --adapter ") + options + server + timeout + checks + QStringLiteral(" --"))
                    .split(u' ')
             + command;
     }

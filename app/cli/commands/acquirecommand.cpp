@@ -161,8 +161,9 @@ Result<int> AcquireCommand::run(Session& session)
     request.wait = m_wait;
     request.audit = auditReason(invocation());
     request.family = invocation().typed.families.value(0).toUtf8();
-    // An operator can choose the family and try again, but a script must keep working.
-    request.check = TerminalPrompt::isPossible() ? LibraryCheck::Refuse : LibraryCheck::Warn;
+    // A job that locks itself usually competes only with its own runs, which write the same format.
+    const bool isUnattendedJob = !m_child.isEmpty() && !TerminalPrompt::isPossible();
+    request.check = isUnattendedJob ? LibraryCheck::Warn : LibraryCheck::Refuse;
     request.isQuiet = invocation().quiet;
     if (!m_child.isEmpty()) {
         if (const Status possible = checkScripts(session, request.key); !possible)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/lookup.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
@@ -155,30 +156,69 @@ int reportChange(Session& session, const SavedConnection& connection, const QStr
     return session.exitStatus(0);
 }
 
+bool hasTypedAddress(const Invocation& invocation) { return !invocation.typed.uris.isEmpty() || invocation.typed.kube; }
+
+/// Changes only `read_only`, so any other option has to agree with what is saved. Errors: Usage.
+Result<SavedConnection> writableConnection(
+    SavedConnection saved, const SavedConnection& typed, const Invocation& invocation)
+{
+    if (hasTypedAddress(invocation) && saved.uris() != typed.uris())
+        return usage(Cli::tr("the connection with this name has another address: %1. Omit the address to make that "
+                             "connection writable, or choose another name")
+                         .arg(displayText(saved.uris().join(u' ').toUtf8())));
+
+    const bool changesSetting = (invocation.typed.environment && typed.environment != saved.environment)
+        || (!typed.matches.isEmpty() && typed.matches != saved.matches)
+        || (!typed.recorder.isEmpty() && typed.recorder != saved.recorder)
+        || (!typed.passwordCommand.isEmpty() && typed.passwordCommand != saved.passwordCommand);
+    if (changesSetting)
+        return usage(Cli::tr("a connection with this name already exists with other settings. Pass only --writable to "
+                             "make it writable, or remove it first"));
+    saved.readOnly = false;
+    return saved;
+}
+
+/// What `connections add` saves, given the connection that has its name; `existing` may be null. Errors: Usage.
+Result<SavedConnection> connectionToSave(
+    const SavedConnection* existing, const SavedConnection& typed, const Invocation& invocation, bool isWritable)
+{
+    if (existing && isWritable)
+        return writableConnection(*existing, typed, invocation);
+    if (existing)
+        return usage(Cli::tr("a connection with this name already exists. Remove it first, or choose another name"));
+    if (!hasTypedAddress(invocation))
+        return usage(Cli::tr("no connection has this name. To add one, pass its address with --uri"));
+    return typed;
+}
+
 Result<int> addConnection(Session& session, const QString& path, bool isWritable)
 {
     const Result<SavedConnection> connection = typedConnection(session.invocation(), path, isWritable);
     if (!connection)
         return fail(connection.error());
-    bool exists = false;
+    Result<SavedConnection> stored = connection;
     const Result<SavedConnections> saved = SavedConnectionsFile().update([&](SavedConnections& book) {
-        exists = std::ranges::any_of(std::as_const(book.connections), [&connection](const SavedConnection& other) {
+        const SavedConnection* existing = findWhere(book.connections, [&connection](const SavedConnection& other) {
             return other.name == connection->name && other.group == connection->group;
         });
-        if (!exists)
-            book.put(*connection);
+        // Without an address, the name can only mean a saved connection, as it does for --connection.
+        if (const Result<SavedConnection> named = book.find(path); named && !hasTypedAddress(session.invocation()))
+            existing = book.byId(named->id);
+        stored = connectionToSave(existing, *connection, session.invocation(), isWritable);
+        if (stored)
+            book.put(*stored);
     });
-    if (!saved)
-        return fail(saved.error());
-    if (exists)
-        return usage(Cli::tr("a connection with this name already exists. Remove it first, or choose another name"));
+    if (!saved || !stored)
+        return fail(saved ? stored.error() : saved.error());
+    if (stored->id != connection->id)
+        return reportChange(session, *stored, Cli::tr("connection %1 is now writable"));
     if (connection->passwordSource == PasswordSource::Ask && connection->specs.constFirst().kubeSecret.isEmpty()
         && !session.invocation().deployment.specs.constFirst().password.isEmpty())
         session.note(Cli::tr("the password was not saved, so you will be prompted for it. To avoid the prompt, use "
                              "--password-command when you add the connection"));
     if (connection->readOnly && !session.invocation().deployment.readOnly)
-        session.note(Cli::tr("production connections are saved as read-only. To allow releases with --arm, remove "
-                             "the connection and add it again with --writable"));
+        session.note(Cli::tr("production connections are saved as read-only. To allow releases with --arm, repeat "
+                             "this command with --writable"));
     return reportChange(session, *connection, Cli::tr("added connection %1"));
 }
 
@@ -208,11 +248,14 @@ public:
                 { QStringLiteral("lockscope-cli connections --json > connections.json"),
                     Cli::tr("export the connections without passwords, to share them with a colleague") } } })
     {
+        invocation().savedProductionUse = SavedProductionUse::None;
         add({ "import", "FILE",
             Cli::tr("import connections (without passwords) from an export file; supports RedisInsight, RESP.app, "
                     "Another Redis Desktop Manager, Tiny RDM and the output of connections --json"),
             text(m_importFile) });
-        add({ "writable", "", Cli::tr("save a production connection as writable; each write still requires --arm"),
+        add({ "writable", "",
+            Cli::tr("save a connection as writable, or make a saved one writable; each write to production still "
+                    "requires --arm"),
             flag(m_isWritable) });
     }
     [[nodiscard]] QString moreHelp() const override
@@ -236,7 +279,7 @@ Status ConnectionsCommand::check()
         return {};
     const bool isAdding = words.first() == u"add";
     const bool isChange = (isAdding || isRemovalWord(words.first())) && words.size() == 2 && m_importFile.isEmpty();
-    if (!isChange || (isAdding && invocation().typed.uris.isEmpty() && !invocation().typed.kube))
+    if (!isChange || (isAdding && !m_isWritable && !hasTypedAddress(invocation())))
         return usage(Cli::tr("expected 'connections add NAME --uri URI' or 'connections remove NAME'"));
     return {};
 }

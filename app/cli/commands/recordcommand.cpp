@@ -4,6 +4,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/metricspage.h"
 #include "cli/commands/recordeddeployment.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/sharedoptions.h"
 #include "errors/errortext.h"
 #include "memory/recordingplace.h"
@@ -229,6 +230,11 @@ Status RecordCommand::recordOne(Session& session, QEventLoop& loop)
 
 Status RecordCommand::recordNamed(Session& session, QEventLoop& loop)
 {
+    for (NamedDeployment& named : m_named) {
+        if (const Status guarded = applySavedMasters(session, named.invocation); !guarded)
+            return guarded;
+    }
+
     std::vector<std::unique_ptr<RecordedDeployment>> all;
     for (const NamedDeployment& named : m_named) {
         RecordedDeployment* one

@@ -3,6 +3,7 @@
 
 #include "base/async/singleshot.h"
 #include "base/text/bytetext.h"
+#include "cli/session/savedproduction.h"
 #include "cli/session/sharedoptions.h"
 #include "connections/commandpasswordprovider.h"
 #include "connections/kubeaccess.h"
@@ -138,6 +139,7 @@ void RecordedDeployment::open()
     const Status opened = LiveDeployment::create(options).and_then([this](std::unique_ptr<LiveDeployment> made) {
         m_deployment = std::move(made);
         m_deployment->start();
+        armIfAsked();
         return m_job.attach(*m_deployment);
     });
     if (opened) {
@@ -153,6 +155,21 @@ void RecordedDeployment::open()
     Q_EMIT startFailed(opened.error());
 }
 
+void RecordedDeployment::armIfAsked()
+{
+    const std::optional<ArmRequest> request = armRequestOf(m_target.invocation, m_deployment->writeAccess());
+    if (!request)
+        return;
+    LiveDeployment* deployment = m_deployment.get();
+    onFinished(deployment->arm(*request), deployment, [this, deployment](const Result<WriteAccess>& armed) {
+        // The watch has already started, so the gate may have refused its first CONFIG SET.
+        if (armed)
+            deployment->answerNotificationQuestion(true);
+        else if (armed.error().kind != ErrorKind::Cancelled)
+            m_job.complain(errorMessage(armed.error()));
+    });
+}
+
 // The failed deployment stays attached until the next attempt, so that the alerts report the outage.
 void RecordedDeployment::handleFailure(const Error& error)
 {
@@ -160,7 +177,8 @@ void RecordedDeployment::handleFailure(const Error& error)
         return;
     if (const std::optional<ConnectionSpec> followed = followedAddress(m_specs, error)) {
         m_job.complain(followedText(*followed, error));
-        m_specs = { *followed };
+        m_specs = m_target.invocation.deployment.specs = { *followed };
+        applySavedProduction(m_target.invocation);
         return m_retry.start(0);
     }
     m_job.reportFailure(error);

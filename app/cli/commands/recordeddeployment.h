@@ -43,6 +43,7 @@ Q_SIGNALS:
 private:
     void fetchPassword();
     void open();
+    void armIfAsked();
 
     NamedDeployment m_target;
     QList<ConnectionSpec> m_specs; ///< without the password that the command prints

@@ -132,7 +132,6 @@ public:
                 { QStringLiteral("lockscope-cli restore 1 --yes --reason 'wrong lock'"),
                     Cli::tr("restore the previous value and remaining TTL") } } })
     {
-        invocation().savedProductionUse = SavedProductionUse::Apply;
         add(reasonOption(invocation()));
         add(confirmationOptions(invocation()));
         add({ "on-other-server", "", Cli::tr("allow restoring on a different server or database"),

@@ -72,6 +72,7 @@ private:
     [[nodiscard]] Status settleAdapter();
     [[nodiscard]] Status checkComparison() const;
     [[nodiscard]] Status checkLike() const;
+    void noteDefaultSandbox();
     [[nodiscard]] Result<int> runLab(Session& session);
     [[nodiscard]] Result<int> runLike(Session& session);
 
@@ -102,7 +103,7 @@ StressCommand::StressCommand()
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
-    invocation().savedProductionUse = SavedProductionUse::Apply;
+    invocation().typed.defaultsToSandbox = true;
     addGeneral();
 
     m_section = Cli::tr("Test an unmodified program");
@@ -233,7 +234,10 @@ void StressCommand::addLike()
     add({ "like", "KEY",
         Cli::tr("observe this lock's group without writing, test its TTL and hold times on a sandbox, and propose a "
                 "TTL; replaces --ttl, --hold and --renew"),
-        bytes(m_like) });
+        [this, readKey = bytes(m_like)](const QString& typed) {
+            invocation().typed.defaultsToSandbox = false; // the server is only read
+            return readKey(typed);
+        } });
     add({ "observe", "TIME", Cli::tr("longest observation time for --like (default: 20s)"),
         duration(m_observation, { Milliseconds(1000), Milliseconds(1000), Milliseconds(86'400'000) }) });
 }
@@ -391,6 +395,14 @@ Status StressCommand::checkLike() const
     return other.isEmpty() ? Status() : usage(Cli::tr("--like and --%1 cannot be used together").arg(other));
 }
 
+void StressCommand::noteDefaultSandbox()
+{
+    const TypedTargets& typed = invocation().typed;
+    if (typed.uris.isEmpty() && !typed.kube && !typed.connection && !m_like && !m_checksAdapter)
+        invocation().notes += Cli::tr("the test runs on a sandbox. To send the load to your own server, name it with "
+                                      "--uri or --connection; $LOCKSCOPE_URI is not used");
+}
+
 Status StressCommand::check()
 {
     if (m_given.contains("program"))
@@ -419,6 +431,8 @@ Status StressCommand::check()
         sandbox.topology = Topology::Sandbox;
         m_config.servers = { sandbox };
     }
+    noteDefaultSandbox();
+    invocation().mayWrite = !m_config.isSandbox();
     m_config.production = deployment.environment == Environment::Production && !m_config.isSandbox();
     if (m_config.production && !invocation().savedProduction.isEmpty())
         return fail(savedProductionRefusal(invocation()));

@@ -50,6 +50,32 @@ Coverage coverageOfWait(Session& session, const LockInspection& seen)
     return coverage;
 }
 
+/// In the wrong database, every lock is free. Errors: Usage if the key is held only in another database, and why the
+/// server did not reply.
+Status checkOtherDatabases(Session& session)
+{
+    const QByteArray key = session.invocation().key();
+    const Result<LockInspection> own = session.await(session.deployment().inspect({ key }));
+    if (!own || own->exists)
+        return {}; // the wait reports the error
+
+    const qint32 waited = session.invocation().deployment.specs.constFirst().database;
+    const Result<ServerFacts> facts = session.await(session.deployment().inspectServer());
+    for (const QList<qint32> databases = facts ? facts->databases.keys() : QList<qint32>();
+         const qint32 database : databases) {
+        if (database == waited)
+            continue;
+        const Result<LockInspection> seen = session.await(session.deployment().inspect({ key, { database, {} } }));
+        if (!seen && isNoAnswer(seen.error()))
+            return fail(seen.error());
+        if (seen && isHeld(*seen))
+            return usage(Cli::tr("%1 is held in database %2, but no database was specified. Add --db %2 to wait for "
+                                 "that lock, or --db %3 to ignore it")
+                             .arg(displayText(key), QString::number(database), QString::number(waited)));
+    }
+    return {};
+}
+
 class WaitCommand final : public Command {
 public:
     WaitCommand();
@@ -125,7 +151,9 @@ Result<int> WaitCommand::run(Session& session)
     m_begunAt = SystemClock::instance().now();
     if (const Status opened = openForTypedKey(session); !opened)
         return fail(opened.error());
-    // Before the first read, so that the search cannot outdate the answer. For a script, a free key is normal.
+    // Before the first read, so that the searches cannot outdate the answer. For a script, a free key is normal.
+    if (const Status found = isDatabaseChosen(invocation()) ? Status() : checkOtherDatabases(session); !found)
+        return fail(found.error());
     constexpr Milliseconds longestSearchInScript { 100 };
     noteIfKeyIsMissing(session, session.streams().outIsTerminal ? longestSimilarSearch : longestSearchInScript);
     const Progress progress(

@@ -507,6 +507,7 @@ public:
     {
         const TableChoice& choice = m_wishes.choice;
         invocation().remarks += filterRemarks(choice.typedFilter);
+        invocation().offersWrites = m_wishes.recording.isEmpty() && !invocation().json;
         if (m_wishes.printsActions && !m_wishes.recording.isEmpty())
             return usage(Cli::tr("--actions cannot be used with --in. Use history --actions instead"));
         if (!m_wishes.snapshotFile.isEmpty() && !m_wishes.recording.isEmpty())

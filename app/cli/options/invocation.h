@@ -17,6 +17,7 @@ namespace lockscope::cli {
 /// What the options say of servers and families, before it is looked up.
 struct TypedTargets {
     QStringList uris;
+    bool defaultsToSandbox = false; ///< if no option names a server, instead of `$LOCKSCOPE_URI`
     std::optional<QString> kube;
     std::optional<QString> kubeSecret;
     std::optional<QString> recorder; ///< from --recorder, or else from the saved connection
@@ -34,7 +35,7 @@ struct TypedTargets {
 
 /// What follows for a command if it reaches a server that is saved as production without naming that connection.
 enum class SavedProductionUse : quint8 {
-    Warn,
+    None, ///< the command does not connect to the server
     Apply, ///< the server counts as production
     ApplyToForeignHold, ///< only for a hold that Lockscope did not acquire; see reopenAsProduction()
 };
@@ -47,8 +48,9 @@ struct Invocation {
     qsizetype exactKeyCount = 0; ///< of a command with several keys: how many of the last arguments came from `--key`
 
     // What the command is like.
-    bool mayWrite = false; ///< it has the option --arm
-    SavedProductionUse savedProductionUse = SavedProductionUse::Warn;
+    bool mayWrite = false; ///< its job is to write to the server
+    bool offersWrites = false; ///< it may open the terminal UI, where an operator can release locks
+    SavedProductionUse savedProductionUse = SavedProductionUse::Apply;
     bool isForOwnLock = false; ///< its family is plain or redlock
     bool worksInOneDatabase = false; ///< nobody has to guess which lock of that name was meant
     bool scansDatabases = false; ///< the databases and key patterns of a saved connection apply
@@ -60,6 +62,7 @@ struct Invocation {
     DeploymentOptions deployment;
     QString keychainConnection; ///< saved, and its password is where we do not read it; empty: none such
     QString savedProduction; ///< the production connection that has this server's address, if it applies; else empty
+    std::optional<Error> unknownProduction; ///< why the saved connections cannot tell whether this is production
     DatabaseChoice savedDatabases; ///< of the saved connection
     QList<QByteArray> savedMatches; ///< of the saved connection
     bool isListenGiven = false; ///< --listen replaces the method of the saved connection
@@ -72,11 +75,12 @@ struct Invocation {
 
     // What acts on locks.
     QString reason;
-    QString ambiguousTtl; ///< as typed, if --ttl has no unit and is no multiple of 1,000; else empty
+    QString ambiguousTtl; ///< as typed, if --ttl has no unit; else empty
     bool arm = false; ///< production: this command may write
     bool dryRun = false;
     bool yes = false;
 
+    [[nodiscard]] bool isWriting() const { return (mayWrite && !dryRun) || deployment.watch.enableNotifications; }
     [[nodiscard]] QByteArray key() const { return argumentBytes(arguments.value(0)); }
 };
 

@@ -12,22 +12,17 @@ Result<Milliseconds> readMilliseconds(
     const QString text = typed.trimmed();
     const bool hasUnit = !text.isEmpty() && text.back().isLetter(); // the `e` of `6e2` is no unit
     if (read && qstrcmp(name, "ttl") == 0)
-        invocation.ambiguousTtl = hasUnit || *read % 1s == 0ms ? QString() : text;
+        invocation.ambiguousTtl = hasUnit ? QString() : text;
     if (!read || hasUnit || *read == 0ms)
         return read;
 
     const QString number = QString::number(read->count());
     const QString unitText
         = Cli::tr("--%1 %2 means %2 milliseconds; for seconds, use %2s").arg(QLatin1StringView(name), number);
-    if (warning == TtlWarning::OthersLock && *read < 10s) {
-        invocation.remarks += Cli::tr(
-            "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")
-                                  .arg(number);
-    } else if (warning == TtlWarning::OwnLock && *read < 100ms) {
+    if (warning == TtlWarning::OwnLock && *read < 100ms)
         invocation.remarks += unitText;
-    } else if (*read <= secondsOfAnHour) {
+    else if (*read <= secondsOfAnHour)
         invocation.notes += unitText;
-    }
     return read;
 }
 

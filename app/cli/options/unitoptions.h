@@ -13,7 +13,6 @@ namespace lockscope::cli {
 enum class TtlWarning : quint8 {
     None,
     OwnLock, ///< below 100 ms
-    OthersLock, ///< below 10 s
 };
 
 /// readDuration() for the option `name`. Adds a warning or a note to `invocation`.

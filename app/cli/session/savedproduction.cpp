@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/savedproduction.h"
 
+#include "base/text/bytetext.h"
+#include "cli/options/option.h"
 #include "cli/output/clitext.h"
 #include "cli/session/session.h"
 #include "connections/locklink.h"
 #include "connections/masterlookup.h"
 #include "connections/savedconnections.h"
+#include "connections/unreadproduction.h"
 
 namespace lockscope::cli {
 
@@ -26,38 +29,25 @@ void treatAsSaved(Invocation& invocation, const SavedConnection& production)
         invocation.deployment.environment = Environment::Production;
 }
 
-} // namespace
-
-void applySavedProduction(Invocation& invocation)
+bool isEnvironmentDecided(const Invocation& invocation)
 {
-    const DeploymentOptions& deployment = invocation.deployment;
-    const bool onlyWarns = invocation.savedProductionUse == SavedProductionUse::Warn;
-    if (invocation.typed.environment || deployment.environment == Environment::Production
-        || (onlyWarns && !invocation.mayWrite))
-        return;
-
-    const Result<SavedConnections> book = SavedConnectionsFile().load();
-    const SavedConnection* saved = book ? savedProductionFor(deployment.specs, *book) : nullptr;
-    if (!saved || namesItsEnvironment(invocation, *book))
-        return;
-
-    if (!onlyWarns)
-        treatAsSaved(invocation, *saved);
-    else if (!invocation.typed.connection && deployment.environment == Environment::Unspecified)
-        invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but %2 needs --arm only "
-                                      "with --connection or --environment production")
-                                  .arg(cleanLine(saved->name), invocation.command);
+    return invocation.savedProductionUse == SavedProductionUse::None || invocation.typed.environment
+        || invocation.deployment.environment == Environment::Production || !invocation.savedProduction.isEmpty();
 }
 
-Status applySavedMasters(Session& session)
+/// A command that only reads is not affected.
+void treatAsUnknown(Invocation& invocation, Error cause)
 {
-    Invocation& invocation = session.invocation();
-    const DeploymentOptions& deployment = invocation.deployment;
-    const bool isDecided = invocation.typed.environment || deployment.environment == Environment::Production
-        || !invocation.savedProduction.isEmpty();
-    if (isDecided || invocation.savedProductionUse == SavedProductionUse::Warn)
-        return {};
+    cause.detail
+        = Cli::tr("%1. Lockscope cannot tell whether this server is saved as production, so it refuses writes. "
+                  "Fix the file, or add --environment production, staging or development")
+              .arg(cause.detail);
+    invocation.unknownProduction = std::move(cause);
+}
 
+Status lookForSavedMasters(Session& session, Invocation& invocation)
+{
+    const DeploymentOptions& deployment = invocation.deployment;
     const Result<SavedConnections> book = SavedConnectionsFile().load();
     if (!book || !mayLeadToProduction(deployment.specs, *book) || namesItsEnvironment(invocation, *book))
         return {};
@@ -70,13 +60,78 @@ Status applySavedMasters(Session& session)
     return {};
 }
 
+} // namespace
+
+void applySavedProduction(Invocation& invocation)
+{
+    if (isEnvironmentDecided(invocation))
+        return;
+    const Result<SavedConnections> book = SavedConnectionsFile().load();
+    if (book && namesItsEnvironment(invocation, *book))
+        return;
+
+    const QList<ConnectionSpec>& specs = invocation.deployment.specs;
+    if (const SavedConnection* saved = book ? savedProductionFor(specs, *book) : nullptr)
+        treatAsSaved(invocation, *saved);
+    else if (const Status known = checkProductionIsKnown(specs, book); !known)
+        treatAsUnknown(invocation, known.error());
+}
+
+Status applySavedMasters(Session& session, Invocation& invocation)
+{
+    invocation.offersWrites = invocation.offersWrites && session.streams().outIsTerminal;
+    const bool canWrite = invocation.mayWrite || invocation.isWriting() || invocation.offersWrites;
+    if (canWrite && !isEnvironmentDecided(invocation)) {
+        if (const Status looked = lookForSavedMasters(session, invocation); !looked)
+            return looked;
+    }
+    if (const Status consent = checkProductionConsent(invocation); !consent)
+        return consent;
+
+    if (invocation.unknownProduction && (invocation.offersWrites || (invocation.mayWrite && invocation.dryRun))) {
+        session.complain(invocation.unknownProduction->detail);
+        invocation.deployment.readOnly = invocation.deployment.readOnly || invocation.offersWrites;
+    }
+    return {};
+}
+
+Status checkProductionConsent(const Invocation& invocation)
+{
+    const bool enablesNotifications = invocation.deployment.watch.enableNotifications;
+    const bool mayChangeOwnLock = invocation.savedProductionUse == SavedProductionUse::ApplyToForeignHold;
+    if (invocation.unknownProduction && invocation.isWriting() && !mayChangeOwnLock)
+        return fail(*invocation.unknownProduction);
+    if (!enablesNotifications || invocation.deployment.environment != Environment::Production || invocation.arm)
+        return {};
+
+    const QString refusal = Cli::tr("--enable-notifications changes the server's configuration, which requires --arm "
+                                    "in production. Add --arm, or remove the option");
+    return usage(withSavedProduction(makeError(ErrorKind::NotArmed, refusal), invocation).detail);
+}
+
+std::optional<ArmRequest> armRequestOf(const Invocation& invocation, const WriteAccess& access)
+{
+    // Elsewhere --arm has nothing to do, so that one script fits all environments.
+    const bool needsWrites = invocation.isWriting() || invocation.offersWrites;
+    if (!invocation.arm || invocation.dryRun || !needsWrites || !access.needsArming())
+        return {};
+
+    ArmRequest request { .reason = invocation.reason, .forGood = true };
+    if (request.reason.isEmpty())
+        request.reason = QStringLiteral("lockscope-cli %1 %2").arg(invocation.command, displayText(invocation.key()));
+    return request;
+}
+
 bool guardsForeignHolds(const Invocation& invocation)
 {
-    return !invocation.savedProduction.isEmpty() && invocation.deployment.environment != Environment::Production;
+    const bool mayBeProduction = !invocation.savedProduction.isEmpty() || invocation.unknownProduction;
+    return mayBeProduction && invocation.deployment.environment != Environment::Production;
 }
 
 Status reopenAsProduction(Session& session, const Error& refusal)
 {
+    if (const std::optional<Error>& unknown = session.invocation().unknownProduction)
+        return fail(*unknown);
     if (!session.invocation().arm)
         return fail(refusal);
     session.invocation().deployment.environment = Environment::Production;

@@ -139,17 +139,15 @@ Coverage Session::consultMemory()
 
 Status Session::armIfAsked()
 {
-    // Elsewhere --arm has nothing to do, so that one script fits all environments.
-    if (!m_invocation.arm || m_invocation.dryRun || !m_deployment->writeAccess().needsArming())
+    const std::optional<ArmRequest> request = armRequestOf(m_invocation, m_deployment->writeAccess());
+    if (!request)
         return {};
-    ArmRequest request;
-    request.reason = m_invocation.reason;
-    if (request.reason.isEmpty())
-        request.reason
-            = QStringLiteral("lockscope-cli %1 %2").arg(m_invocation.command, displayText(m_invocation.key()));
-    request.forGood = true;
-    const Result<WriteAccess> armed = await(m_deployment->arm(request));
-    return armed ? Status() : fail(armed.error());
+    if (const Result<WriteAccess> armed = await(m_deployment->arm(*request)); !armed)
+        return fail(armed.error());
+    // The watch has already started, so the gate may have refused its first CONFIG SET.
+    if (m_invocation.deployment.watch.enableNotifications)
+        m_deployment->answerNotificationQuestion(true);
+    return {};
 }
 
 QString Session::environmentPrefix() const

@@ -12,6 +12,7 @@
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
 #include "families/ownlockplan.h"
+#include "redis/uridatabase.h"
 #include "redis/urioption.h"
 #include "sharing/recorderaddress.h"
 
@@ -93,8 +94,10 @@ QStringList addressedUris(const TypedTargets& typed)
 {
     if (!typed.uris.isEmpty() || typed.kube)
         return typed.uris;
+    if (typed.defaultsToSandbox)
+        return { QStringLiteral("sandbox:") };
     const QString fromEnvironment = qEnvironmentVariable("LOCKSCOPE_URI");
-    return { fromEnvironment.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379/0") : fromEnvironment };
+    return { fromEnvironment.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379") : fromEnvironment };
 }
 
 void noteIgnoredUriOptions(Invocation& invocation)
@@ -270,14 +273,11 @@ Status checkConsent(const Invocation& invocation)
                          .arg(listenChoiceName(watch.listen)));
     if (invocation.deployment.readOnly && !invocation.typed.readOnly)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, but the saved connection is "
-                             "read-only. Remove the option, or change the connection's read_only setting"));
+                             "read-only. Remove the option, or run connections add NAME --writable"));
     if (invocation.deployment.readOnly)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, which --read-only does not "
                              "allow: remove one of the two options"));
-    if (invocation.deployment.environment == Environment::Production && !invocation.arm)
-        return usage(Cli::tr("--enable-notifications changes the server's configuration, which is not allowed on a "
-                             "production connection. Remove the option, or set notify-keyspace-events on the server"));
-    return {};
+    return checkProductionConsent(invocation);
 }
 
 Status settleConnection(Invocation& invocation)
@@ -355,6 +355,8 @@ std::vector<Option> scanningOptions(Invocation& invocation)
                 &paceByName) },
         { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed to watch locks"),
             flag(deployment.watch.enableNotifications) },
+        { "arm", "", Cli::tr("allow --enable-notifications to change the configuration of a production server"),
+            flag(invocation.arm) },
     };
 }
 
@@ -493,6 +495,17 @@ Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed)
             return fail(applied.error());
     }
     return reached;
+}
+
+bool isDatabaseChosen(const Invocation& invocation)
+{
+    const TypedTargets& typed = invocation.typed;
+    if (!typed.databases.isEmpty() || typed.client.database)
+        return true;
+    // A saved URI always has a database, so 0 may be only the default.
+    if (typed.connection)
+        return invocation.deployment.specs.constFirst().database != 0 || invocation.savedDatabases.numbers.size() == 1;
+    return std::ranges::any_of(addressedUris(typed), namesDatabase);
 }
 
 void applySavedPatterns(Invocation& invocation)

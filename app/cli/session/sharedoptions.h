@@ -38,6 +38,8 @@ namespace lockscope::cli {
 /// The servers that the options or `$LOCKSCOPE_URI` name, with only the passwords that their URIs contain. Errors:
 /// Usage.
 [[nodiscard]] Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed);
+/// Whether an option, the URI or the saved connection states the database, instead of leaving it at its default.
+[[nodiscard]] bool isDatabaseChosen(const Invocation& invocation);
 /// Uses the key patterns of the saved connection unless --match was given.
 void applySavedPatterns(Invocation& invocation);
 

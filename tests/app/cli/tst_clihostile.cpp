@@ -72,8 +72,8 @@ void CliHostileTest::commandsShowNothingRaw_data()
     row("audit");
     row("show", true);
     row("release --token x", true);
-    row("extend --token x --ttl 1000", true);
-    row("acquire --ttl 1000", true);
+    row("extend --token x --ttl 1s", true);
+    row("acquire --ttl 1s", true);
     row("force-release --any-token --reason test --dry-run", true);
     row("force-release --expect-token other --reason test --yes", true);
 }

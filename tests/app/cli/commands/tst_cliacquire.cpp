@@ -55,7 +55,7 @@ private:
 
 void CliAcquireTest::printsTokenAndValidity()
 {
-    const CliResult json = run(QStringLiteral("acquire lock:a --ttl 20000 --json"));
+    const CliResult json = run(QStringLiteral("acquire lock:a --ttl 20s --json"));
     QCOMPARE(json.status, 0);
     const QByteArray token = json.json().value(QLatin1StringView("token")).toString().toLatin1();
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), token);
@@ -110,8 +110,8 @@ void CliAcquireTest::waitsForTheHolder()
 void CliAcquireTest::extendAndReleaseNeedTheToken()
 {
     m_cli->ask({ "SET", "lock:a", "mine", "PX", "20000" });
-    QCOMPARE(run(QStringLiteral("extend lock:a --token other --ttl 90000")).status, 1);
-    const CliResult extended = run(QStringLiteral("extend lock:a --token mine --ttl 90000 --json"));
+    QCOMPARE(run(QStringLiteral("extend lock:a --token other --ttl 90s")).status, 1);
+    const CliResult extended = run(QStringLiteral("extend lock:a --token mine --ttl 90s --json"));
     QCOMPARE(extended.status, 0);
     QVERIFY(extended.json().value(QLatin1StringView("validity_ms")).toInt() > 60000);
     QVERIFY(m_cli->ask({ "PTTL", "lock:a" }).toInt() > 60000);
@@ -154,7 +154,7 @@ void CliAcquireTest::aRefusalNamesWhatWasAsked_data()
 {
     QTest::addColumn<QString>("command");
     QTest::newRow("acquire") << QStringLiteral("acquire lock:a");
-    QTest::newRow("extend") << QStringLiteral("extend lock:a --token t --ttl 5000");
+    QTest::newRow("extend") << QStringLiteral("extend lock:a --token t --ttl 5s");
     QTest::newRow("release") << QStringLiteral("release lock:a --token t");
 }
 
@@ -182,7 +182,7 @@ void CliAcquireTest::anAbsentKeyIsSaidToBeAbsent()
     const CliResult json = run(QStringLiteral("show lock:nowhere --json"));
     QCOMPARE(json.status, 1);
     QCOMPARE(json.error().value(QLatin1StringView("code")).toString(), QStringLiteral("no_such_key"));
-    for (const char* command : { "extend lock:nowhere --token t --ttl 5000", "release lock:nowhere --token t" }) {
+    for (const char* command : { "extend lock:nowhere --token t --ttl 5s", "release lock:nowhere --token t" }) {
         const CliResult result = run(QLatin1StringView(command));
         QCOMPARE(result.status, 1);
         QVERIFY2(result.err.contains("the key does not exist"), result.err.constData());
@@ -192,15 +192,15 @@ void CliAcquireTest::anAbsentKeyIsSaidToBeAbsent()
 void CliAcquireTest::oneDatabaseCanBeChosen()
 {
     m_cli->ask({ "SET", "lock:a", "of-zero", "PX", "60000" });
-    const CliResult taken = run(QStringLiteral("acquire lock:a --db 3 --ttl 60000 --token mine"));
+    const CliResult taken = run(QStringLiteral("acquire lock:a --db 3 --ttl 60s --token mine"));
     QVERIFY2(taken.status == 0, taken.err.constData());
     const CliResult shown = run(QStringLiteral("show lock:a --db 3 --json"));
     QCOMPARE(shown.json().value(QLatin1StringView("token")).toString(), QStringLiteral("mine"));
     QCOMPARE(shown.json().value(QLatin1StringView("db")).toInt(), 3);
-    QCOMPARE(run(QStringLiteral("extend lock:a --db 3 --token mine --ttl 90000")).status, 0);
+    QCOMPARE(run(QStringLiteral("extend lock:a --db 3 --token mine --ttl 90s")).status, 0);
     QCOMPARE(run(QStringLiteral("release lock:a --token mine")).status, 1);
     QCOMPARE(run(QStringLiteral("release lock:a --db 3 --token mine")).status, 0);
-    QCOMPARE(run(QStringLiteral("acquire lock:b --db 3 --ttl 60000 --token theirs")).status, 0);
+    QCOMPARE(run(QStringLiteral("acquire lock:b --db 3 --ttl 60s --token theirs")).status, 0);
     const CliResult ended = run(QStringLiteral("force-release lock:b --db 3 --any-token --reason r --yes --json"));
     QVERIFY2(ended.status == 0, ended.err.constData());
     QCOMPARE(run(QStringLiteral("show lock:b --db 3")).status, 1);

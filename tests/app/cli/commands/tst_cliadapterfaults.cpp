@@ -30,7 +30,7 @@ private Q_SLOTS:
 private:
     [[nodiscard]] std::unique_ptr<QProcess> start(const QString& options, const char* quirk)
     {
-        return m_cli->start(AdapterFixture::arguments(
+        return m_cli->start(m_cli->arguments(
             QStringLiteral("--duration 600 --keys 1 --json ") + options, m_cli->scripted(QString::fromLatin1(quirk))));
     }
     [[nodiscard]] static QJsonObject interrupt(QProcess& process)

@@ -350,7 +350,7 @@ void CliAuditTest::restoreIsRefusedWhereItWouldHarm()
 void CliAuditTest::productionNeedsArming_data()
 {
     QTest::addColumn<QString>("line");
-    for (const char* line : { "acquire lock:new --ttl 1000", "extend lock:a --token the-secret-token --ttl 90000",
+    for (const char* line : { "acquire lock:new --ttl 1s", "extend lock:a --token the-secret-token --ttl 90s",
              "release lock:a --token the-secret-token", "force-release lock:a --any-token --yes --reason r" })
         QTest::newRow(line) << QString::fromLatin1(line);
 }
@@ -487,7 +487,7 @@ void CliAuditTest::ownLocksAreRecordedWithAReason()
     const QStringList reason { QStringLiteral("--reason"), QStringLiteral("maintenance") };
     QCOMPARE(run(QStringLiteral("acquire lock:own --token mine"), reason).status, 0);
     QCOMPARE(run(QStringLiteral("acquire lock:own"), reason).status, 1);
-    QCOMPARE(run(QStringLiteral("extend lock:own --token mine --ttl 60000"), reason).status, 0);
+    QCOMPARE(run(QStringLiteral("extend lock:own --token mine --ttl 60s"), reason).status, 0);
     QCOMPARE(run(QStringLiteral("release lock:own --token mine"), reason).status, 0);
     const QList<QJsonObject> log = run(QStringLiteral("audit --json")).lines();
     QCOMPARE(log.size(), 4);
@@ -514,7 +514,7 @@ void CliAuditTest::anUnwritableLogKeepsNobodyFromHisOwnLock()
     QCOMPARE(run(QStringLiteral("acquire lock:own"), reason).status, 3);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:own" }), QByteArray("0"));
     QCOMPARE(run(QStringLiteral("acquire lock:own --token mine")).status, 0);
-    QCOMPARE(run(QStringLiteral("extend lock:own --token mine --ttl 60000"), reason).status, 3);
+    QCOMPARE(run(QStringLiteral("extend lock:own --token mine --ttl 60s"), reason).status, 3);
     // …but a lock can always be given back.
     QCOMPARE(run(QStringLiteral("release lock:own --token mine"), reason).status, 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:own" }), QByteArray("0"));

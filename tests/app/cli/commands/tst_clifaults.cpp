@@ -84,7 +84,7 @@ void CliFaultsTest::argumentsKeepTheirBytes()
 void CliFaultsTest::keysThatAreNoTextAreTheSameKeys()
 {
     const CliResult taken = shell(
-        QStringLiteral("exec \"$CLI\" acquire \"$(printf 'lock:\\377')\" --token \"$(printf 't\\376')\" --ttl 60000"));
+        QStringLiteral("exec \"$CLI\" acquire \"$(printf 'lock:\\377')\" --token \"$(printf 't\\376')\" --ttl 60s"));
     QCOMPARE(taken.status, 0);
     QCOMPARE(m_cli->ask({ "GET", "lock:\xff" }), QByteArray("t\xfe"));
     QCOMPARE(shell(QStringLiteral("exec \"$CLI\" show \"$(printf 'lock:\\377')\"")).status, 0);
@@ -180,7 +180,7 @@ void CliFaultsTest::aSilentServerIsATimeout()
 void CliFaultsTest::aRefusedReleaseIsNotHammered()
 {
     const auto process = m_cli->start(
-        { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--ttl"), QStringLiteral("600000"),
+        { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--ttl"), QStringLiteral("600s"),
             QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"), QStringLiteral("read line; exit 7") });
     QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"), 10'000);
     QCOMPARE(m_cli->ask({ "REPLICAOF", "127.0.0.1", "1" }), QByteArray("OK"));

@@ -362,7 +362,7 @@ void CliForceReleaseTest::takenOverAndHandedBack()
 {
     const CliResult taken = release(
         { QStringLiteral("lock:a"), QStringLiteral("--expect-token"), QStringLiteral("theirs"), QStringLiteral("--yes"),
-            QStringLiteral("--act"), QStringLiteral("take-over"), QStringLiteral("--ttl"), QStringLiteral("30000") });
+            QStringLiteral("--act"), QStringLiteral("take-over"), QStringLiteral("--ttl"), QStringLiteral("30s") });
     QCOMPARE(taken.status, 0);
     const QJsonObject result = taken.json().value(QLatin1StringView("results")).toArray().first().toObject();
     QCOMPARE(result.value(QLatin1StringView("outcome")).toString(), QStringLiteral("done"));
@@ -373,7 +373,7 @@ void CliForceReleaseTest::takenOverAndHandedBack()
     QVERIFY(result.value(QLatin1StringView("old_ttl_ms")).toInt() > 30000);
     const QStringList back { QStringLiteral("lock:a"), QStringLiteral("--expect-token"), ours, QStringLiteral("--yes"),
         QStringLiteral("--act"), QStringLiteral("hand-back"), QStringLiteral("--new-token"), QStringLiteral("theirs"),
-        QStringLiteral("--ttl"), QStringLiteral("50000") };
+        QStringLiteral("--ttl"), QStringLiteral("50s") };
     QCOMPARE(release(back).status, 0);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("theirs"));
     const CliResult twice = release(back);
@@ -409,7 +409,7 @@ void CliForceReleaseTest::actsNeedWhatTheyNeed_data()
     const auto act = [&](const char* name) {
         return one + QStringList { QStringLiteral("--act"), QString::fromLatin1(name) };
     };
-    const QStringList ttl { QStringLiteral("--ttl"), QStringLiteral("30000") }; // a shortened lock outlasts the command
+    const QStringList ttl { QStringLiteral("--ttl"), QStringLiteral("30s") }; // a shortened lock outlasts the command
     QTest::newRow("unknown act") << act("delete") << 2;
     QTest::newRow("shorten without a TTL") << act("shorten") << 2;
     QTest::newRow("release with a TTL") << act("release") + ttl << 2;

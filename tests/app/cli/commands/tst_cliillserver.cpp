@@ -331,7 +331,7 @@ void CliIllServerTest::oneNodeLeadsToTheWholeCluster()
     const QByteArray whole = "redis-cluster://" + placeOf(node);
     const QByteArray key = cluster.keyOn(1, "lock:");
     const QString name = QString::fromUtf8(key);
-    const CliResult taken = run(uriOf(node), QStringLiteral("acquire %1 --token t --ttl 600000").arg(name));
+    const CliResult taken = run(uriOf(node), QStringLiteral("acquire %1 --token t --ttl 600s").arg(name));
     QVERIFY2(taken.status == 0, taken.err.constData());
     QVERIFY2(taken.err.contains(whole), taken.err.constData());
     QCOMPARE(ask(cluster.servers().server(1), { "GET", key }).text, QByteArray("t"));
@@ -417,7 +417,7 @@ void CliIllServerTest::aSentinelLeadsToItsMaster()
     QVERIFY(sentinels.waitUntilSettled());
     const QString place = QStringLiteral("127.0.0.1:%1").arg(sentinels.sentinelPort(0));
     const QByteArray uri = "redis-sentinel://" + place.toUtf8() + "?master=mymaster";
-    for (const char* act : { "acquire lock:a --token t --ttl 600000", "list", "watch --duration 2", "show lock:a",
+    for (const char* act : { "acquire lock:a --token t --ttl 600s", "list", "watch --duration 2", "show lock:a",
              "acquire lock:b -- true", "release lock:a --token t" }) {
         const CliResult result = run(QStringLiteral("redis://") + place, QString::fromLatin1(act));
         const QByteArray told = act + (": " + result.err);

@@ -99,7 +99,7 @@ void CliLibrariesTest::numbersThatCountStay()
     QCOMPARE(m_cli->ask({ "GET", key }), before);
     // No other act may touch it either, and nobody is shown a stuck lock.
     m_cli->run({ QStringLiteral("force-release"), QString::fromUtf8(key), QStringLiteral("--act"),
-        QStringLiteral("add-ttl"), QStringLiteral("--ttl"), QStringLiteral("5000"), QStringLiteral("--expect-token"),
+        QStringLiteral("add-ttl"), QStringLiteral("--ttl"), QStringLiteral("5s"), QStringLiteral("--expect-token"),
         QString::fromUtf8(before), QStringLiteral("--reason"), QStringLiteral("x"), QStringLiteral("--yes") });
     for (const QJsonValue& lock : locks({ QStringLiteral("--match"), QStringLiteral("*") }))
         QVERIFY(lock.toObject().value(QLatin1StringView("key")).toString().toUtf8() != key);

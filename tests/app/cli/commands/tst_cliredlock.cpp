@@ -78,8 +78,8 @@ void CliRedlockTest::acquireExtendRelease()
     for (int i = 0; i < 3; ++i)
         QCOMPARE(ask(i, { "GET", "lock:a" }), token.toLatin1());
     QCOMPARE(run(QStringLiteral("acquire lock:a")).status, 1);
-    QCOMPARE(run(QStringLiteral("extend lock:a --ttl 60000 --token other")).status, 1);
-    QCOMPARE(run(QStringLiteral("extend lock:a --ttl 60000 --family redlock --token ") + token).status, 0);
+    QCOMPARE(run(QStringLiteral("extend lock:a --ttl 60s --token other")).status, 1);
+    QCOMPARE(run(QStringLiteral("extend lock:a --ttl 60s --family redlock --token ") + token).status, 0);
     QVERIFY(ask(2, { "PTTL", "lock:a" }).toInt() > 30000);
     QCOMPARE(run(QStringLiteral("release lock:a --token other")).status, 1);
     QCOMPARE(run(QStringLiteral("release lock:a --family redlock --token ") + token).status, 0);
@@ -93,7 +93,7 @@ void CliRedlockTest::acquireExtendRelease()
 void CliRedlockTest::saysWhoFailed()
 {
     m_servers.at(1)->kill();
-    const CliResult taken = run(QStringLiteral("acquire lock:a --ttl 20000"));
+    const CliResult taken = run(QStringLiteral("acquire lock:a --ttl 20s"));
     QCOMPARE(taken.status, 0);
     const QByteArray votes = "votes: 2 of 3 (" + m_servers.at(1)->socketPath().toUtf8();
     QVERIFY2(taken.out.contains(votes), taken.out.constData());
@@ -132,8 +132,8 @@ void CliRedlockTest::theFamilyMustFitTheMasters()
 void CliRedlockTest::aCommandSurvivesOneMasterAndEndsWithTwo()
 {
     const auto process = m_cli->start(withUris({ QStringLiteral("acquire"), QStringLiteral("lock:a"),
-        QStringLiteral("--ttl"), QStringLiteral("3000"), QStringLiteral("--"), QStringLiteral("sh"),
-        QStringLiteral("-c"), QStringLiteral("echo ready; exec sleep 60") }));
+        QStringLiteral("--ttl"), QStringLiteral("3s"), QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
+        QStringLiteral("echo ready; exec sleep 60") }));
     QTRY_VERIFY_WITH_TIMEOUT(process->bytesAvailable() >= 6, longWait);
     const QByteArray token = ask(1, { "GET", "lock:a" });
     m_servers.at(0)->kill();

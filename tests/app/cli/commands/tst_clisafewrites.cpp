@@ -19,11 +19,12 @@ private Q_SLOTS:
     void ownLocksNeedNoArmingByTheAddress();
     void theEnvironmentOptionOverridesTheAddress();
     void yesDeletesNoDataThatCannotBeSaved();
-    void aDeniedDumpRefusesNothing();
+    void yesDeletesNoDataWithoutDump();
+    void aScriptWritesNoStringBesideRedisson();
     void aPatternSparesBareTokens();
     void aBareTokenCanBeSelected_data();
     void aBareTokenCanBeSelected();
-    void aBareTtlMustBeWholeSeconds();
+    void aTtlNeedsAUnit();
     void aHandBackNeedsATtl();
     void onlyATypedConfirmationHidesALaterHolder();
     void aChosenLibraryIsWoken();
@@ -84,7 +85,7 @@ void CliSafeWritesTest::productionStaysProductionByItsAddress()
         QCOMPARE(run("audit --json").lines().last().value("environment"_L1).toString(), u"production"_s);
     }
 
-    const CliResult stress = run("stress --duration 100ms --no-checks");
+    const CliResult stress = run("stress --duration 100ms --no-checks --arm --uri " + uri());
     QVERIFY2(stress.status == 2 && stress.err.contains("--uri sandbox:"), stress.err.constData());
     ask("SET lock:a web-1:11");
     QCOMPARE(force("lock:a --any-token --dry-run").status, 0);
@@ -95,9 +96,9 @@ void CliSafeWritesTest::ownLocksNeedNoArmingByTheAddress()
 {
     QVERIFY(saveAsProduction());
     QVERIFY(!run("list").err.contains("production"));
-    QCOMPARE(run("acquire lock:job -- true").status, 0);
+    QCOMPARE(run("acquire lock:job --arm -- true").status, 0);
     for (const char* options : { "", " --token deploy" }) {
-        const CliResult acquired = run("acquire lock:job --ttl 10m --json"_ba + options);
+        const CliResult acquired = run("acquire lock:job --ttl 10m --json --arm"_ba + options);
         const QByteArray token = acquired.json().value("token"_L1).toString().toUtf8();
         QCOMPARE(run("extend lock:job --ttl 20m --reason x --token " + token).status, 0);
         QCOMPARE(run("release lock:job --token " + token).status, 0);
@@ -110,7 +111,7 @@ void CliSafeWritesTest::theEnvironmentOptionOverridesTheAddress()
     QVERIFY(saveAsProduction());
     QCOMPARE(run("extend lock:a --token web-1:11 --ttl 1h --environment staging").status, 0);
     QCOMPARE(force("lock:a --any-token --environment staging").status, 0);
-    QCOMPARE(run("stress --sections 1 --clients 1 --no-checks --environment staging").status, 0);
+    QCOMPARE(run("stress --sections 1 --clients 1 --no-checks --environment staging --uri " + uri()).status, 0);
 
     // The refusal comes before any connection.
     QCOMPARE(run("connections add local --environment production --uri redis://LOCALHOST:1").status, 0);
@@ -141,12 +142,43 @@ void CliSafeWritesTest::yesDeletesNoDataThatCannotBeSaved()
     QVERIFY(!exists("report:1") && !exists("report:2"));
 }
 
-void CliSafeWritesTest::aDeniedDumpRefusesNothing()
+void CliSafeWritesTest::yesDeletesNoDataWithoutDump()
 {
-    ask("SET report:1 small");
+    const QByteArray document = R"({"currency":"EUR"})";
+    ask("MSET report:1 " + document + " report:2 " + document);
     ask("ACL SETUSER default -dump");
-    QCOMPARE(force("report:1 lock:a --any-token").status, 0);
+    for (const char* options : { "", " --dry-run", " --act take-over --ttl 1m" }) {
+        const CliResult refused = force("report:1 --any-token"_ba + options);
+        QVERIFY2(refused.status == 1 && refused.out.contains("DUMP") && refused.out.contains("--mark"),
+            refused.out.constData());
+        QCOMPARE(ask("GET report:1"), document);
+    }
+    QCOMPARE(force("report:1 lock:a --any-token").status, 1);
+    QVERIFY(exists("report:1") && !exists("lock:a"));
+
+    QCOMPARE(answering("force-release report:1 --any-token --reason x", "yes"), 0);
+    QCOMPARE(run("families --mark report:2 lock").status, 0);
+    QCOMPARE(force("report:2 --any-token").status, 0);
     QCOMPARE(ask("DBSIZE"), "0");
+}
+
+void CliSafeWritesTest::aScriptWritesNoStringBesideRedisson()
+{
+    m_cli->ask({ "SCRIPT", "LOAD",
+        "if ((redis.call('exists', KEYS[1]) == 0) or (redis.call('hexists', KEYS[1], ARGV[2]) == 1)) then "
+        "redis.call('hincrby', KEYS[1], ARGV[2], 1); redis.call('pexpire', KEYS[1], ARGV[1]); return nil; end; "
+        "return redis.call('pttl', KEYS[1]);" });
+    for (const char* options : { "", " --json", " --quiet", " --wait 1s" }) {
+        const CliResult refused = run("acquire lock:b --ttl 2h"_ba + options);
+        QVERIFY2(refused.status != 0 && refused.err.contains("--family"), refused.err.constData());
+        QVERIFY(!exists("lock:b"));
+    }
+
+    const CliResult job = run("acquire lock:job -- true");
+    QVERIFY2(job.status == 0 && job.err.contains("Redisson"), job.err.constData());
+    QCOMPARE(run("acquire lock:b --family redisson").status, 0);
+    QCOMPARE(run("acquire lock:c --family plain").status, 0);
+    QCOMPARE(ask("TYPE lock:b") + ask("TYPE lock:c"), "hashstring"_ba);
 }
 
 void CliSafeWritesTest::aPatternSparesBareTokens()
@@ -171,7 +203,7 @@ void CliSafeWritesTest::aBareTokenCanBeSelected_data()
     QTest::addColumn<bool>("isReleased");
     for (const char* selection :
         { "--match *:7 --possible", "--match sess*", "--filter key:sess*", "--filter key:=sessionid:7",
-            "--filter holder:7f9c2ba4", "--filter 7f9c2ba4e88f827d616045507605853e", "sessionid:7 --any-token" })
+            "--filter token:7f9c2ba4", "--filter 7f9c2ba4e88f827d616045507605853e", "sessionid:7 --any-token" })
         QTest::newRow(selection) << true;
     for (const char* selection : { "--match ?essionid:*", "--match other:* --match *:7", "--filter key:sessionid",
              "--filter :7", "--match *:7 --filter holder:=*" })
@@ -187,17 +219,17 @@ void CliSafeWritesTest::aBareTokenCanBeSelected()
     QCOMPARE(exists("sessionid:7"), !isReleased);
 }
 
-void CliSafeWritesTest::aBareTtlMustBeWholeSeconds()
+void CliSafeWritesTest::aTtlNeedsAUnit()
 {
     for (const QByteArray& command : { "force-release lock:a --any-token --yes --reason x --act shorten"_ba,
              "extend lock:a --token web-1:11"_ba, "acquire lock:b"_ba }) {
         const CliResult refused = run(command + " --ttl 600");
         QCOMPARE(refused.status, 2);
         QVERIFY2(refused.err.contains("--ttl 600s") && refused.err.contains("--ttl 600ms"), refused.err.constData());
-        QCOMPARE(run(command + " --ttl 86400").status, 2);
-        QCOMPARE(run(command + " --ttl 6e2").status, 2);
+        for (const char* bare : { "86400", "6e2", "1000", "18000", "18e3", "3600000" })
+            QVERIFY2(run(command + " --ttl " + bare).err.contains("needs a unit"), bare);
         QVERIFY(exists("lock:a") && !exists("lock:b"));
-        QCOMPARE(run(command + " --ttl 500000").status, 0);
+        QCOMPARE(run(command + " --ttl 500s").status, 0);
     }
     QCOMPARE(run("acquire lock:c --ttl 600500ms").status, 0);
     QCOMPARE(run("acquire lock:d --ttl 60500 -- true").status, 0);
@@ -248,7 +280,7 @@ void CliSafeWritesTest::aLaterHoldIsNotAnOwnLock()
     QVERIFY(saveAsProduction());
     for (const auto& [ours, theirs] : { std::pair("1234"_ba, "5678"_ba), std::pair("deploy"_ba, "deploy"_ba) }) {
         const QByteArray key = "lock:" + ours;
-        QCOMPARE(run("acquire " + key + " --ttl 1h --token " + ours).status, 0);
+        QCOMPARE(run("acquire " + key + " --arm --ttl 1h --token " + ours).status, 0);
         ask("SET " + key + " " + theirs + " EX 600");
         QCOMPARE(run("extend " + key + " --ttl 1h --token " + theirs).status, 3);
         QCOMPARE(run("release " + key + " --token " + theirs).status, 3);

@@ -85,12 +85,12 @@ void CliSentinelTest::awaitNewMaster()
 
 void CliSentinelTest::everyOperationGoesToTheMaster()
 {
-    const CliResult taken = run(QStringLiteral("acquire lock:s --ttl 60000 --json"));
+    const CliResult taken = run(QStringLiteral("acquire lock:s --ttl 60s --json"));
     QVERIFY2(taken.status == 0, taken.err.constData());
     const QString token = taken.json().value(QLatin1StringView("token")).toString();
     QCOMPARE(ask(0, { "GET", "lock:s" }), token.toLatin1());
     QCOMPARE(run(QStringLiteral("acquire lock:s")).status, 1);
-    QCOMPARE(run(QStringLiteral("extend lock:s --ttl 120000 --token ") + token).status, 0);
+    QCOMPARE(run(QStringLiteral("extend lock:s --ttl 120s --token ") + token).status, 0);
     QVERIFY(ask(0, { "PTTL", "lock:s" }).toInt() > 60000);
     const CliResult shown = run(QStringLiteral("show lock:s --json"));
     QCOMPARE(shown.json().value(QLatin1StringView("state")).toString(), QStringLiteral("held"));
@@ -114,7 +114,7 @@ void CliSentinelTest::everyOperationGoesToTheMaster()
 
 void CliSentinelTest::aFailoverIsFollowed()
 {
-    const CliResult taken = run(QStringLiteral("acquire lock:stays --ttl 120000 --token mine"));
+    const CliResult taken = run(QStringLiteral("acquire lock:stays --ttl 120s --token mine"));
     QVERIFY2(taken.status == 0, taken.err.constData());
     QTRY_VERIFY_WITH_TIMEOUT(isOnReplica("lock:stays"), patience);
     failOver();
@@ -122,8 +122,8 @@ void CliSentinelTest::aFailoverIsFollowed()
         return;
     // The new master has what was replicated: it is still taken, and its holder's to extend and give back.
     QCOMPARE(run(QStringLiteral("acquire lock:stays --timeout 20000")).status, 1);
-    QCOMPARE(run(QStringLiteral("extend lock:stays --ttl 60000 --token mine")).status, 0);
-    const CliResult fresh = run(QStringLiteral("acquire lock:new --ttl 60000 --json"));
+    QCOMPARE(run(QStringLiteral("extend lock:stays --ttl 60s --token mine")).status, 0);
+    const CliResult fresh = run(QStringLiteral("acquire lock:new --ttl 60s --json"));
     QVERIFY2(fresh.status == 0, fresh.err.constData());
     QTRY_COMPARE_WITH_TIMEOUT(
         ask(1, { "GET", "lock:new" }), fresh.json().value(QLatin1StringView("token")).toString().toLatin1(), patience);
@@ -192,7 +192,7 @@ void CliSentinelTest::scansOnTheReplica()
 std::unique_ptr<QProcess> CliSentinelTest::holdLock()
 {
     auto process = m_cli->start({ QStringLiteral("acquire"), QStringLiteral("lock:held"), QStringLiteral("--ttl"),
-        QStringLiteral("60000"), QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
+        QStringLiteral("60s"), QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
         QStringLiteral("echo ready; read line; exit 7") });
     const bool holds
         = QTest::qWaitFor([&] { return process->bytesAvailable() >= 6 && isOnReplica("lock:held"); }, patience);
@@ -321,7 +321,11 @@ void CliSentinelTest::aMasterSavedAsProductionStaysSo()
         const CliResult refused = run(command);
         QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
     }
-    QVERIFY(run(QStringLiteral("stress --duration 100ms --no-checks")).err.contains("'orders'"));
+    const QString sentinel = m_cli->environment().value(QStringLiteral("LOCKSCOPE_URI"));
+    for (const char* command : { "stress --duration 100ms --no-checks", "acquire lock:b", "ask lock:a",
+             "watch --duration 1s --enable-notifications" })
+        QVERIFY2(
+            run(QString::fromLatin1(command) + QStringLiteral(" --uri ") + sentinel).err.contains("'orders'"), command);
     QCOMPARE(run(force + QStringLiteral(" --arm")).status, 0);
 }
 

@@ -23,6 +23,7 @@ class CliStressTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void aCleanRunIsStatusZero();
+    void onlyANamedServerGetsLoad();
     void aViolationIsStatusFour();
     void aCleanupWithoutReplyIsInTheHistory();
     void aHoldLongerThanTheRunIsNoPass();
@@ -46,7 +47,8 @@ private:
     /// Runs only the load; tst_clistresschecks covers the checks.
     CliResult run(const QString& arguments)
     {
-        return m_cli->run(arguments.split(u' ') << QStringLiteral("--no-checks"));
+        const QString server = arguments.contains(u"--uri") ? QString() : QString(u" --uri "_s + m_cli->uri());
+        return m_cli->run(QString(arguments + server + u" --no-checks"_s).split(u' '));
     }
     std::unique_ptr<CliFixture> m_cli;
 };
@@ -62,6 +64,22 @@ void CliStressTest::aCleanRunIsStatusZero()
     QCOMPARE(report.value(QLatin1StringView("seed")).toString(), QStringLiteral("7"));
     QCOMPARE(report.value(QLatin1StringView("keys_left")).toInt(-1), 0);
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
+}
+
+void CliStressTest::onlyANamedServerGetsLoad()
+{
+    const auto hasLoad = [this] { return m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_set:"); };
+    const QString stress = u"stress --no-checks --clients 1 --sections 3 --timeout 60s"_s;
+    m_cli->ask({ "CONFIG", "RESETSTAT" });
+    for (const QString& options : { u""_s, u" -n 1"_s, u" --compare set-nx,lua --repeats 1"_s }) {
+        const CliResult result = m_cli->run(QString(stress + options).split(u' '));
+        QVERIFY2(result.status == 0 && result.err.contains("sandbox") && result.err.contains("--uri"),
+            result.err.constData());
+        QVERIFY(!hasLoad());
+    }
+
+    QCOMPARE(m_cli->run(stress.split(u' ') << u"-s"_s << m_cli->server().socketPath()).status, 0);
+    QVERIFY(hasLoad());
 }
 
 void CliStressTest::aViolationIsStatusFour()
@@ -267,7 +285,7 @@ void CliStressTest::ctrlCStopsAndStillReports()
 {
     m_cli->ask({ "CONFIG", "RESETSTAT" }); // what earlier runs sent
     const std::unique_ptr<QProcess> process = m_cli->start({ QStringLiteral("stress"), QStringLiteral("--duration"),
-        QStringLiteral("600"), QStringLiteral("--json"), QStringLiteral("--no-checks") });
+        QStringLiteral("600"), QStringLiteral("--json"), QStringLiteral("--no-checks"), u"--uri"_s, m_cli->uri() });
     QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_evalsha"), 30'000);
     ::kill(pid_t(process->processId()), SIGINT);
     const CliResult result = CliFixture::finish(*process);
@@ -284,8 +302,8 @@ void CliStressTest::ctrlCOnATerminalLeavesNothingBehind()
     const termios before = terminal.settings();
     const auto process = terminal.start(cliPath(),
         { QStringLiteral("stress"), QStringLiteral("--strategy"), QStringLiteral("fenced"), QStringLiteral("--hold"),
-            QStringLiteral("1..5"), QStringLiteral("--duration"), QStringLiteral("600"),
-            QStringLiteral("--no-checks") },
+            QStringLiteral("1..5"), QStringLiteral("--duration"), QStringLiteral("600"), QStringLiteral("--no-checks"),
+            u"--uri"_s, m_cli->uri() },
         m_cli->environment());
     QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_evalsha"), 30'000);
     terminal.type("\x03");

@@ -39,28 +39,24 @@ private:
 void CliTypedTest::aBareNumberNamesItsUnit_data()
 {
     QTest::addColumn<bool>("isNamed");
-    QTest::addColumn<bool>("isNamedIfQuiet");
-    QTest::newRow("acquire a --ttl 3000") << true << false;
-    QTest::newRow("acquire a --ttl 4000") << false << false;
-    QTest::newRow("acquire a --ttl 3600ms") << false << false;
-    QTest::newRow("acquire a --wait 1") << true << false;
-    QTest::newRow("acquire a --wait 0") << false << false;
-    QTest::newRow("extend a --token t --ttl 1000") << true << false;
-    QTest::newRow("ask a --wait 60") << true << false;
-    QTest::newRow("force-release a --any-token --dry-run --act shorten --ttl 9000") << true << true;
-    QTest::newRow("stress --duration 100ms --clients 1 --ttl 3600") << true << false;
+    QTest::newRow("acquire a --wait 3000") << true;
+    QTest::newRow("acquire a --wait 4000") << false;
+    QTest::newRow("acquire a --ttl 3600ms") << false;
+    QTest::newRow("acquire a --wait 1") << true;
+    QTest::newRow("acquire a --wait 0") << false;
+    QTest::newRow("ask a --wait 60") << true;
+    QTest::newRow("stress --duration 100ms --clients 1 --ttl 3600") << true;
 }
 
 void CliTypedTest::aBareNumberNamesItsUnit()
 {
     QFETCH(const bool, isNamed);
-    QFETCH(const bool, isNamedIfQuiet);
     const QByteArray line = QTest::currentDataTag();
     const QByteArray remark = " means " + line.split(' ').constLast() + " milliseconds";
 
     QCOMPARE(run(line).err.count(remark), isNamed ? 1 : 0);
-    QCOMPARE(run(line + " --quiet").err.count(remark), isNamedIfQuiet ? 1 : 0);
-    QCOMPARE(run(line + " --json").err.count(remark), isNamedIfQuiet ? 1 : 0);
+    QCOMPARE(run(line + " --quiet").err.count(remark), 0);
+    QCOMPARE(run(line + " --json").err.count(remark), 0);
 }
 
 void CliTypedTest::theTextOfASerializedTokenWorks_data()

@@ -54,7 +54,7 @@ void CliTypedLocksTest::keysInEveryForm()
         const CliResult shown = run({ QStringLiteral("show"), form });
         QVERIFY2(shown.status == 0 && shown.out.contains(uuid), qPrintable(form + QString::fromUtf8(shown.err)));
         const CliResult extended = run({ QStringLiteral("extend"), form, QStringLiteral("--token"),
-            QString::fromLatin1(uuid), QStringLiteral("--ttl"), QStringLiteral("500000") });
+            QString::fromLatin1(uuid), QStringLiteral("--ttl"), QStringLiteral("500s") });
         QVERIFY2(extended.status == 0, extended.err.constData());
         const CliResult planned = run({ QStringLiteral("force-release"), form, QStringLiteral("--any-token"),
             QStringLiteral("--dry-run"), QStringLiteral("--json") });
@@ -113,7 +113,7 @@ void CliTypedLocksTest::tokensInEveryForm()
     for (const QString& form : forms) {
         m_cli.ask({ "SET", "lock:a", token, "PX", "600000" });
         const CliResult extended = run({ QStringLiteral("extend"), QStringLiteral("lock:a"), QStringLiteral("--token"),
-            form, QStringLiteral("--ttl"), QStringLiteral("700000") });
+            form, QStringLiteral("--ttl"), QStringLiteral("700s") });
         QVERIFY2(extended.status == 0, qPrintable(form + QString::fromUtf8(extended.err)));
         QCOMPARE(
             run({ QStringLiteral("release"), QStringLiteral("lock:a"), QStringLiteral("--token"), form }).status, 0);
@@ -147,8 +147,7 @@ void CliTypedLocksTest::tokensOfFiles()
     file.close();
     const QStringList given { QStringLiteral("lock:a"), QStringLiteral("--token-file"), path };
     QCOMPARE(
-        run(QStringList { QStringLiteral("extend"), QStringLiteral("--ttl"), QStringLiteral("9000") } + given).status,
-        0);
+        run(QStringList { QStringLiteral("extend"), QStringLiteral("--ttl"), QStringLiteral("9s") } + given).status, 0);
     QCOMPARE(run(QStringList { QStringLiteral("release") } + given).status, 0);
     // It can also be taken again with it.
     QCOMPARE(run(QStringList { QStringLiteral("acquire") } + given).status, 0);

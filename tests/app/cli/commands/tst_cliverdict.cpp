@@ -159,7 +159,7 @@ void CliVerdictTest::aMarkedKeyIsWhatItIsSaidToBe()
 void CliVerdictTest::aLockOfOurOwnIsListedWhateverItsToken()
 {
     const CliResult taken = run({ QStringLiteral("acquire"), QStringLiteral("nightly"), QStringLiteral("--token"),
-        QStringLiteral("{\"a\":1}"), QStringLiteral("--ttl"), QStringLiteral("3600000") });
+        QStringLiteral("{\"a\":1}"), QStringLiteral("--ttl"), QStringLiteral("3600s") });
     QVERIFY2(taken.status == 0, taken.err.constData());
     QCOMPARE(keysOf(run(list)), QStringList { QStringLiteral("nightly") });
     // Whatever else comes under that name is judged by itself.

@@ -12,6 +12,7 @@ private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init() { m_cli->ask({ "FLUSHALL" }); }
     void aFreeLockEndsItAtOnce();
+    void aLockInAnotherDatabaseIsNotFree();
     void aReleaseEndsIt();
     void theEndOfTheLeaseEndsIt();
     void statusOneWhenTheTimeIsUp();
@@ -33,6 +34,28 @@ void CliWaitTest::aFreeLockEndsItAtOnce()
     QCOMPARE(json.json().value(QLatin1StringView("key")).toString(), QStringLiteral("lock:a"));
     QCOMPARE(json.json().value(QLatin1StringView("free")).toBool(), true);
     QVERIFY(json.json().contains(QLatin1StringView("waited_ms")));
+}
+
+void CliWaitTest::aLockInAnotherDatabaseIsNotFree()
+{
+    m_cli->ask({ "SET", "lock:a", "theirs", "PX", "600000" });
+    m_cli->ask({ "MOVE", "lock:a", "3" });
+    for (const char* options : { "", " --json", " --quiet" }) {
+        const CliResult refused = run(QStringLiteral("wait lock:a") + QLatin1StringView(options));
+        QVERIFY2(refused.status == 2 && refused.err.contains("--db 3") && refused.err.contains("--db 0"),
+            refused.err.constData());
+        QCOMPARE(refused.out, QByteArray());
+    }
+    QCOMPARE(run(QStringLiteral("wait lock:b")).status, 0);
+    QCOMPARE(run(QStringLiteral("wait lock:a --db 3 --for 0")).status, 1);
+
+    const QString uri = QStringLiteral("--uri %1?db=0").arg(m_cli->uri());
+    for (const QString& choice : { QStringLiteral("--db 0"), QStringLiteral("-n 0"), uri })
+        QVERIFY2(run(QStringLiteral("wait lock:a ") + choice).status == 0, qPrintable(choice));
+
+    // A lock of that name in the default database is the one that is meant.
+    m_cli->ask({ "SET", "lock:a", "ours", "PX", "600000" });
+    QCOMPARE(run(QStringLiteral("wait lock:a --for 0")).status, 1);
 }
 
 void CliWaitTest::aReleaseEndsIt()

@@ -407,7 +407,7 @@ void ReleaseInvariantsTest::previewShowsTheTtlWithItsUnit()
     const QByteArray preview = "force-release lock:a --any-token --dry-run --act add-ttl --ttl ";
     const CliResult bare = run(preview + "300");
     QVERIFY2(bare.status == 2 && bare.err.contains("300s") && bare.err.contains("300ms"), bare.err.constData());
-    for (const char* ttl : { "300ms", "300s", "300000" })
+    for (const char* ttl : { "300ms", "300s" })
         QCOMPARE(run(preview + ttl).err, "");
     QVERIFY(run(preview + "300s").out.contains("5 m"));
 }

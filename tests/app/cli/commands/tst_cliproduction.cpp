@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
+#include "support/clifixture.h"
+#include "support/pseudoterminal.h"
+#include "support/testfiles.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// A server that is saved as production gets no write without --arm, however a command reaches it.
+class CliProductionTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void ownWritesNeedArming();
+    void notificationsNeedArming_data();
+    void notificationsNeedArming();
+    void everyCommandAcceptsArm();
+    void theTerminalUiKnowsTheAddress();
+    void aDamagedFileRefusesWrites_data();
+    void aDamagedFileRefusesWrites();
+    void aDamagedEntryOfAnotherServerRefusesNothing();
+    void aSavedConnectionBecomesWritable();
+
+private:
+    static QStringList words(const QByteArray& line) { return QString::fromUtf8(line).split(u' '); }
+    CliResult run(const QByteArray& line) { return m_cli->run(words(line)); }
+    QByteArray ask(const QByteArray& line) { return m_cli->ask(line.split(' ')); }
+    [[nodiscard]] QByteArray uri() const { return m_cli->uri().toUtf8(); }
+    [[nodiscard]] QString file() const { return m_cli->path(u"config/lockscope/connections.json"_s); }
+    bool sendsEvents() { return ask("CONFIG GET notify-keyspace-events").trimmed() != "notify-keyspace-events"; }
+
+    std::unique_ptr<CliFixture> m_cli;
+};
+
+void CliProductionTest::init()
+{
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    m_cli->setEnvironment(u"XDG_CONFIG_HOME"_s, m_cli->path(u"config"_s));
+    m_cli->ask({ "CONFIG", "SET", "notify-keyspace-events", "" });
+    ask("SET lock:a web-1:11 EX 600");
+    QCOMPARE(run("connections add orders --environment production --match lock:* --uri " + uri()).status, 0);
+}
+
+void CliProductionTest::ownWritesNeedArming()
+{
+    QCOMPARE(run("connections add unmarked --uri " + uri()).status, 0);
+    for (const QByteArray& address : { ""_ba, QByteArray(" --uri " + uri()), " --connection unmarked"_ba }) {
+        for (const QByteArray& command : { QByteArray("acquire lock:b" + address),
+                 QByteArray("acquire lock:b" + address + " -- true"), QByteArray("ask lock:a" + address) }) {
+            const CliResult refused = run(command);
+            QVERIFY2(refused.status == 3 && refused.err.contains("'orders'") && refused.err.contains("--arm"),
+                QByteArray(command + refused.err).constData());
+        }
+    }
+    const QByteArray calls = ask("INFO commandstats");
+    QVERIFY2(ask("EXISTS lock:b") == "0" && !calls.contains("cmdstat_publish") && !calls.contains("cmdstat_eval"),
+        calls.constData());
+
+    QCOMPARE(run("acquire lock:b --arm").status, 0);
+    QCOMPARE(ask("EXISTS lock:b"), "1");
+}
+
+void CliProductionTest::notificationsNeedArming_data()
+{
+    for (const char* command : { "watch --json", "record", "record --deployment unmarked",
+             "record --deployment writable", "diagnose --no-trace --duration 10m" })
+        QTest::newRow(command);
+}
+
+void CliProductionTest::notificationsNeedArming()
+{
+    QCOMPARE(run("connections add unmarked --uri " + uri()).status, 0);
+    QCOMPARE(run("connections add writable --environment production --writable --uri " + uri()).status, 0);
+    const QByteArray command = QByteArray(QTest::currentDataTag()) + " --enable-notifications";
+    const CliResult refused = run(command + " --duration 1s");
+    QVERIFY2(refused.status == 2 && refused.err.contains("Add --arm"), refused.err.constData());
+    QVERIFY(!sendsEvents());
+
+    const auto process = m_cli->start(words(command + " --arm"));
+    QTRY_VERIFY_WITH_TIMEOUT(sendsEvents(), 60'000);
+    process->terminate();
+    (void)CliFixture::finish(*process);
+    QVERIFY(run("audit --json").out.contains("armed"));
+}
+
+void CliProductionTest::everyCommandAcceptsArm()
+{
+    for (const char* command : { "list", "show lock:a", "discover", "wait lock:free", "families" }) {
+        const CliResult result = run(command + " --enable-notifications --arm"_ba);
+        QVERIFY2(result.status == 0, result.err.constData());
+    }
+
+    // A command that writes nothing needs no entry.
+    const QByteArray entries = run("audit --json").out;
+    QCOMPARE(run("list --arm").status, 0);
+    QCOMPARE(run("audit --json").out, entries);
+}
+
+void CliProductionTest::theTerminalUiKnowsTheAddress()
+{
+    PseudoTerminal terminal(120, 30);
+    QProcessEnvironment environment = m_cli->environment();
+    environment.insert(u"TERM"_s, u"xterm"_s);
+    const auto process = terminal.start(cliPath(), words("watch"), environment);
+    QVERIFY(terminal.waitFor("PRODUCTION"));
+    terminal.type("q");
+    QCOMPARE(CliFixture::finish(*process).status, 0);
+}
+
+void CliProductionTest::aDamagedFileRefusesWrites_data()
+{
+    QTest::addColumn<QByteArray>("before");
+    QTest::addColumn<QByteArray>("after");
+    QTest::newRow("no JSON") << "true"_ba
+                             << "False"_ba;
+    QTest::newRow("an unknown environment") << R"("production")"_ba
+                                            << R"("prodution")"_ba;
+    QTest::newRow("a misspelled field") << R"("environment")"_ba
+                                        << R"("enviroment")"_ba;
+    QTest::newRow("an invalid address") << "unix:"_ba
+                                        << "unixx:"_ba;
+}
+
+void CliProductionTest::aDamagedFileRefusesWrites()
+{
+    QFETCH(const QByteArray, before);
+    QFETCH(const QByteArray, after);
+    const QByteArray token = run("acquire lock:own --ttl 10m --arm --json").json().value(u"token").toString().toUtf8();
+    QVERIFY(writeFile(file(), fileContents(file()).replace(before, after)));
+    m_cli->setEnvironment(u"LOCKSCOPE_ENVIRONMENT"_s, u"staging"_s);
+
+    const QByteArray force = "force-release lock:a --any-token --reason x --yes --watch-after 0";
+    const QByteArray expiry = ask("PEXPIRETIME lock:a");
+    for (const QByteArray& command : { force, "acquire lock:b"_ba, "ask lock:a"_ba, "restore 1 --yes"_ba,
+             "release lock:a --token web-1:11"_ba, "extend lock:a --token web-1:11 --ttl 1h"_ba,
+             "watch --duration 1s --enable-notifications"_ba, QByteArray("stress --sections 1 --uri " + uri()) }) {
+        const CliResult refused = run(command + " --arm");
+        QVERIFY2(
+            refused.status != 0 && refused.err.contains("connections.json") && refused.err.contains("--environment"),
+            QByteArray(command + refused.err).constData());
+    }
+    QVERIFY(ask("PEXPIRETIME lock:a") == expiry && ask("DBSIZE") == "2" && !sendsEvents());
+
+    QCOMPARE(run("list").status, 0);
+    QCOMPARE(run("extend lock:own --ttl 20m --token " + token).status, 0);
+    QCOMPARE(run("release lock:own --token " + token).status, 0);
+    QCOMPARE(run(force + " --environment production").status, 3);
+    QCOMPARE(run(force + " --environment production --arm").status, 0);
+    QCOMPARE(run("acquire lock:b --environment staging").status, 0);
+}
+
+void CliProductionTest::aDamagedEntryOfAnotherServerRefusesNothing()
+{
+    QVERIFY(writeFile(file(), R"({"version":1,"connections":[{"uris":["redis://127.0.0.1:1"],"environment":"x"}]})"));
+    QCOMPARE(run("acquire lock:b").status, 0);
+}
+
+void CliProductionTest::aSavedConnectionBecomesWritable()
+{
+    const auto saved = [this] { return run("connections --json").json().value(u"connections").toArray(); };
+    const QJsonArray before = saved();
+    const QByteArray acquire = "acquire lock:b --connection orders";
+    QVERIFY(run(acquire + " --arm").err.contains("connections add orders --writable"));
+
+    const QByteArray add = "connections add orders --writable";
+    for (const QByteArray& command : { QByteArray(add + " --uri redis://127.0.0.1:1"),
+             QByteArray(add + " --environment staging"), QByteArray(add + " --match other:*"),
+             "connections add other --writable"_ba, QByteArray("connections add orders --uri " + uri()) }) {
+        QVERIFY2(run(command).status == 2, command.constData());
+        QCOMPARE(saved(), before);
+    }
+
+    QJsonObject writable = before.at(0).toObject();
+    writable.insert(u"read_only", false);
+    for (const QByteArray& command :
+        { add, QByteArray(add + " --uri " + uri()), QByteArray(add + " --environment production") }) {
+        QVERIFY2(run(command).status == 0, command.constData());
+        QCOMPARE(saved(), QJsonArray { writable });
+    }
+    QCOMPARE(run(acquire).status, 3);
+    QCOMPARE(run(acquire + " --arm").status, 0);
+}
+
+QTEST_GUILESS_MAIN(CliProductionTest)
+#include "tst_cliproduction.moc"
