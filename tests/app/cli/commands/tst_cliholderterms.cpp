@@ -54,15 +54,17 @@ QString CliHolderTermsTest::listed(const QString& filter)
 
 void CliHolderTermsTest::aReleaseMatchesWholeWords_data()
 {
+    QTest::addColumn<QString>("filter");
     for (const char* filter : { "holder:web-3", "host:WEB-3", "owner:\"web-3\" ttl>1s", "holder:=web-3" })
-        QTest::newRow(filter);
+        QTest::newRow(filter) << QString::fromLatin1(filter);
 }
 
 void CliHolderTermsTest::aReleaseMatchesWholeWords()
 {
+    QFETCH(const QString, filter);
     hold({ "web-3:4242", "4243@web-3", R"({"host":"web-3","pid":7})", "web-31:977", "18@web-30", "myweb-3:5",
         "web-3a:6" });
-    const CliResult result = release(QString::fromLatin1(QTest::currentDataTag()));
+    const CliResult result = release(filter);
     QVERIFY2(result.status == 0, result.err.constData());
     QCOMPARE(listed(), u"3456"_s);
 }

@@ -66,16 +66,18 @@ void CliProductionTest::ownWritesNeedArming()
 
 void CliProductionTest::notificationsNeedArming_data()
 {
+    QTest::addColumn<QByteArray>("line");
     for (const char* command : { "watch --json", "record", "record --deployment unmarked",
              "record --deployment writable", "diagnose --no-trace --duration 10m" })
-        QTest::newRow(command);
+        QTest::newRow(command) << QByteArray(command);
 }
 
 void CliProductionTest::notificationsNeedArming()
 {
+    QFETCH(const QByteArray, line);
     QCOMPARE(run("connections add unmarked --uri " + uri()).status, 0);
     QCOMPARE(run("connections add writable --environment production --writable --uri " + uri()).status, 0);
-    const QByteArray command = QByteArray(QTest::currentDataTag()) + " --enable-notifications";
+    const QByteArray command = line + " --enable-notifications";
     const CliResult refused = run(command + " --duration 1s");
     QVERIFY2(refused.status == 2 && refused.err.contains("Add --arm"), refused.err.constData());
     QVERIFY(!sendsEvents());
