@@ -82,6 +82,7 @@ lockscope_quick_set(tst_climemory EXCEPT noLaterCommandGivesAYoungerAge everyDia
 lockscope_quick_set(tst_clinames EXCEPT diagnoseReportsTheMatchesAndTheRest aMatchOnALostServerShowsWhenItWasHeld
     aLockInAnotherDatabaseIsNoAllClear aLargeDatabaseDoesNotDelayASmallOne aProvenOverlapIsRemembered)
 lockscope_quick_set(tst_clioutputguard EXCEPT filesInUseAreRefused:...)
+lockscope_quick_set(tst_clipatterns EXCEPT aPatternMakesNoProblem aRecorderAlertsOnlyAfterItsDeclaration:...)
 lockscope_quick_set(tst_cliownformats EXCEPT theFamilyDecides:... releaseWakesWaiters:... aDeniedWakeUpStillReleases:...
     theLastReleaseIsEvidence:... aLockedAuditLogDelaysNoAcquisition aMarkIsEvidence aRefusalAdvisesOnlyWhatWorks)
 lockscope_quick_set(tst_clipasteback EXCEPT locksOfEveryFamily:... historyAndAuditTakeTheirOwnOutput)
@@ -121,7 +122,7 @@ lockscope_quick_set(tst_clitrace EXCEPT countsFailingScriptsAsAProblem advisesNo
 lockscope_quick_set(tst_clitracebudget EXCEPT theServerEndsTheTraceOfAFrozenProcess theServerEndsTheTraceAfterALinkFailure
     warnsOfEviction:... refusesWithoutABound:...)
 lockscope_quick_set(tst_clitraceguards EXCEPT stopsWhenTheServerBuffers stopsWhenTheServerStalls aBrokenTraceIsNoPass:...
-    onlyAnUnreadLockIsNoPass:... aWatchSaysWhyItPolls aDiagnosisReportsEvictions)
+    anUnreadKeyOrAMissingTraceIsNoPass:... evictionsDecideTheCheck:... aWatchSaysWhyItPolls aDiagnosisReportsEvictions)
 lockscope_quick_set(tst_clityped EXCEPT aBareNumberNamesItsUnit:... theTextOfASerializedTokenWorks:...)
 lockscope_quick_set(tst_clitypedlocks EXCEPT tokensInEveryForm tokensOfFiles:...)
 lockscope_quick_set(tst_cliusertext EXCEPT reports writesAndTheirHistory)

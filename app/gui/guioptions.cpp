@@ -66,8 +66,8 @@ void addOptions(QCommandLineParser& parser)
             "last used setting). Production is read-only unless you enable writes."),
         "NAME");
     add("match",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Treat only keys that match this pattern as locks. Can be specified more than once."),
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Read only the keys that match this pattern. Can be specified more than once."),
         "GLOB");
     add("pace",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How much load a scan may put on the server: auto, gentle or full."),

@@ -595,8 +595,10 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     const bool wasWatched = m_succession.hasSeenServers();
     const bool isServerReplaced = m_succession.take(delta, moment.now);
     noteStatus(delta.status, moment);
-    for (const LockEvent& event : delta.events)
-        noteEvent(event, moment);
+    for (const LockEvent& event : delta.events) {
+        if (!event.isOfPossibleLock)
+            noteEvent(event, moment);
+    }
     if (delta.reset) {
         m_mayMissPollingUntil = std::max(m_mayMissPollingUntil, std::optional(moment.now + pollingDiscoveryTime));
         for (auto& [name, subject] : m_subjects) {

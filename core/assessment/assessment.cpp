@@ -4,6 +4,7 @@
 #include "assessment/rules/rules.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
+#include "families/selectedkey.h"
 #include "locks/ownholds.h"
 
 #include <algorithm>
@@ -98,7 +99,7 @@ bool mayHaveProblem(const LockRecord& record)
             && (extras.doubts->isPolled() || extras.doubts->link == HolderLink::Gone || extras.doubts->usualHoldMs > 0))
         || isUnrenewed();
     return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record))
-        && !isOwnHold(record);
+        && !isOnlySelected(record) && !isOwnHold(record);
 }
 
 bool isLongHoldNormal(const LockRecord& record, SteadyTime now)

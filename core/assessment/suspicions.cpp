@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/suspicions.h"
 
+#include "families/selectedkey.h"
+
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -12,7 +14,7 @@ namespace {
 /// True for nearly all locks.
 bool isAboveSuspicion(const LockRecord& record)
 {
-    return record.hasDeadline() && !record.extras->rhythm && !record.extras->doubts;
+    return (record.hasDeadline() && !record.extras->rhythm && !record.extras->doubts) || isOnlySelected(record);
 }
 
 } // namespace

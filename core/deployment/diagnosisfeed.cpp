@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/diagnosisfeed.h"
 
+#include "assessment/judgeddelta.h"
 #include "base/config/typedbytes.h"
 #include "base/text/shortkey.h"
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
+
+#include <QCoreApplication>
 
 namespace lockscope {
 
@@ -60,7 +63,8 @@ void DiagnosisFeed::pull()
         return;
     m_period.take(*delta);
     m_journal.take(*delta);
-    m_evictions.take(*delta);
+    m_evictions.take(JudgedDelta(*delta).get());
+    m_evictionTrend.take(delta->status);
     if (const QueryMatcher* matcher = m_period.matcher())
         m_story.take(*delta, *matcher, EvidenceMoment::of(SystemClock::instance()));
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
@@ -70,9 +74,25 @@ void DiagnosisFeed::pull()
 
 void DiagnosisFeed::onProgress(const TraceReport& report)
 {
+    if (!m_period.trace())
+        m_evictionTrend.noteConnection();
     m_period.take(report);
     if (m_period.isSettled(true))
         m_deployment.stopTrace(TraceStop::None);
+}
+
+std::optional<BlindSpot> DiagnosisFeed::evictionsSpot() const
+{
+    if (m_evictions.locks() > 0) {
+        return BlindSpot { BlindSpot::Kind::Evictions,
+            QCoreApplication::translate("lockscope::Coverage", "the server evicted locks during the diagnosis") };
+    }
+    if (m_evictionTrend.isOnlyWhileConnecting()) {
+        return BlindSpot { BlindSpot::Kind::Evictions,
+            QCoreApplication::translate("lockscope::Coverage",
+                "the server evicted keys only while Lockscope connected; some of them may have been locks") };
+    }
+    return {};
 }
 
 bool DiagnosisFeed::canEvict() const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "deployment/deployment.h"
+#include "deployment/evictiontrend.h"
 #include "problems/observationperiod.h"
 #include "reports/diagnosis/observedstory.h"
 #include "reports/facts/evictions.h"
@@ -25,6 +26,8 @@ public:
     [[nodiscard]] const ObservationPeriod& period() const { return m_period; }
     [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
     [[nodiscard]] const Evictions& evictions() const { return m_evictions; }
+    /// Set if evictions make the diagnosis incomplete. The steady eviction of a cache does not.
+    [[nodiscard]] std::optional<BlindSpot> evictionsSpot() const;
     /// Whether any server evicts keys at its memory limit.
     [[nodiscard]] bool canEvict() const;
     /// Why the server has never been reached, or has refused the watch; empty otherwise.
@@ -46,6 +49,7 @@ private:
     ObservedStory m_story;
     KeyJournal m_journal;
     Evictions m_evictions;
+    EvictionTrend m_evictionTrend;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

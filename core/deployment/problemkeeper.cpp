@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/problemkeeper.h"
 
+#include "assessment/judgeddelta.h"
 #include "deployment/traceflow.h"
 #include "problems/watchedproblems.h"
 #include "recording/lockrecorder.h"
@@ -244,7 +245,7 @@ void ProblemKeeper::publish(std::shared_ptr<const ProblemReport> report, View vi
 
 void ProblemKeeper::take(const LockDelta& delta)
 {
-    Taken taken { delta, EvidenceMoment::of(m_clock) };
+    Taken taken { JudgedDelta(delta).get(), EvidenceMoment::of(m_clock) };
     const std::lock_guard guard(m_mutex);
     if (m_isFinished)
         return;

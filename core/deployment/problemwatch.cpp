@@ -2,6 +2,7 @@
 #include "deployment/problemwatch.h"
 
 #include "assessment/endedfinding.h"
+#include "assessment/judgeddelta.h"
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/thresholds.h"
@@ -81,7 +82,7 @@ void ProblemWatch::followDeployment()
 void ProblemWatch::take(const LockDelta& delta)
 {
     m_journal.take(delta);
-    m_evictions.take(delta);
+    m_evictions.take(JudgedDelta(delta).get());
     const bool countsEvictions = isDiagnosing() || steadyNow() < m_countsEvictionsUntil;
     if (countsEvictions && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
         Q_EMIT changed();

@@ -25,7 +25,7 @@ struct KeySample {
     QByteArray key;
     QByteArray value; ///< strings: at most maximumTokenBytes + 1 bytes: one more tells that it is too long for a token
     qint64 ttlMs = -1; ///< PTTL: -1 none
-    bool explicitMatch = false; ///< the operator named this key or a pattern for it: "these are locks"
+    bool explicitMatch = false; ///< the operator has named exactly this key, or has declared it
     KeyType type = KeyType::String;
     /// Other types: some of them, at most maximumSampleElements, or none where `size` is so large that it is no lock.
     std::vector<KeyElement> elements {};

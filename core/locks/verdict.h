@@ -26,7 +26,7 @@ inline constexpr float leastLockConfidence = 0.5F;
 /// What its name, value, type and lease make of it by themselves. That the operator named a pattern which it matches
 /// (`--match`) is no evidence here: whoever ends locks by a pattern must not end what is only called like them.
 [[nodiscard]] Verdict verdictOf(const LockRecord& record);
-/// Whether it is shown as something that may be a lock, not as one: here the operator's pattern counts.
+/// Whether it is shown as something that may be a lock, not as one: here an exact name counts.
 [[nodiscard]] bool isPossible(const LockRecord& record);
 /// What speaks against a lock, for people; empty where nothing does.
 [[nodiscard]] QString doubtText(const LockRecord& record);

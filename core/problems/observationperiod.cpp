@@ -2,6 +2,7 @@
 #include "problems/observationperiod.h"
 
 #include "assessment/holdage.h"
+#include "assessment/judgeddelta.h"
 #include "assessment/results/commonstop.h"
 #include "assessment/results/reportgroups.h"
 #include "assessment/rules/multilocks.h"
@@ -76,12 +77,13 @@ Milliseconds ObservationPeriod::remaining() const { return std::max(m_limit - el
 
 void ObservationPeriod::take(const LockDelta& delta)
 {
-    m_locks.apply(delta);
-    m_log.take(delta);
-    if (m_trace && !delta.events.empty())
+    const JudgedDelta judged(delta);
+    m_locks.apply(judged.get());
+    m_log.take(judged.get());
+    if (m_trace && !judged.get().events.empty())
         m_log.endHoldsOf(*m_trace);
     if (m_matcher)
-        m_matcher->take(delta);
+        m_matcher->take(judged.get());
 }
 
 void ObservationPeriod::take(const TraceReport& report)

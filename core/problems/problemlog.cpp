@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/problemlog.h"
 
+#include "assessment/judgeddelta.h"
 #include "assessment/thresholds.h"
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
@@ -28,11 +29,12 @@ void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vecto
 
 void ProblemLog::take(const LockDelta& delta)
 {
-    m_succession.take(delta, m_clock->now());
-    m_finder.take(delta);
-    m_endedHolds.take(delta);
-    m_endings.take(delta.events);
-    m_entries.take(delta);
+    const JudgedDelta judged(delta);
+    m_succession.take(judged.get(), m_clock->now());
+    m_finder.take(judged.get());
+    m_endedHolds.take(judged.get());
+    m_endings.take(judged.get().events);
+    m_entries.take(judged.get());
 }
 
 void ProblemLog::take(const LockSnapshot& snapshot)

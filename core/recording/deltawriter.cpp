@@ -107,6 +107,10 @@ void DeltaWriter::writeEvents(const LockDelta& delta, const Instant& instant)
     }
     findStates(delta);
     for (size_t i = 0; i < delta.events.size(); ++i) {
+        // A replay knows a possible lock by its record, which an unread hold lacks.
+        if (delta.events[i].unread && delta.events[i].isOfPossibleLock)
+            continue;
+
         writeEvent(delta.events[i], instant);
         if (m_states[i] != 0)
             writeLock(delta.changed[m_states[i] - 1], instant.now);

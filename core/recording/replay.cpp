@@ -164,6 +164,7 @@ void Replay::onEvent(const RecordedEvent& event)
     told.node = name.node;
     told.id = { event.slot, tenant.generation };
     told.key = name.key;
+    told.isOfPossibleLock = tenant.lock && isPossible(*tenant.lock);
     m_delta.events.push_back(told);
     if (endsLock(event))
         end(event.slot);

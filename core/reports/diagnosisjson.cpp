@@ -206,9 +206,8 @@ QByteArray incidentToJson(const Incident& incident)
         json.countField("possible_locks", qint64(diagnosis.possibleLocks));
         json.countField("non_locks", qint64(incident.nonLocks));
         writeMemory(json, diagnosis.memory.get());
-        const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
         json.array(
-            "problems", counted.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
+            "problems", diagnosis.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
         writeQueryAnswer(json, incident);
         json.array("facts", incident.facts, writeFactSheet);
         writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);

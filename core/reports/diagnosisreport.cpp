@@ -123,7 +123,7 @@ QString nothingSeenAdvice(const ProblemReport& diagnosis)
 QString unrecognizedLockAdvice()
 {
     return IncidentText::tr("The lock may also be unrecognized, if neither its name nor its value suggests a lock. To "
-                            "name it, use diagnose --key KEY or --match GLOB, or run families --mark KEY lock.");
+                            "name it, use diagnose --key KEY, or run families --mark KEY lock.");
 }
 
 /// One line for each group, except for a lock that one of the `entries` describes.
@@ -243,7 +243,11 @@ QString incidentHeadline(const Incident& incident, bool statesTotals)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
     const QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString();
-    QStringList sentences { noMatch.isEmpty() ? answerText(diagnosis, incident.slowdowns.value(0)) : noMatch };
+    const CheckOutcome outcome = incident.outcome();
+    QStringList sentences { outcome.qualified(
+        noMatch.isEmpty() ? answerText(diagnosis, outcome.problems, incident.slowdowns.value(0)) : noMatch) };
+    if (outcome.hasEarlierProblems)
+        sentences += IncidentText::tr("Earlier problems are listed below.");
     if (const QString evictions = incident.evictions.text(); !evictions.isEmpty())
         sentences += evictions;
     if (!noMatch.isEmpty() || answerOf(diagnosis) == Answer::NothingSeen)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/checkoutcome.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
@@ -33,6 +34,10 @@ struct Incident {
     quint64 nonLocks = 0; ///< see WatchStatus
     QList<PossibleLock> possibleLocks {}; ///< the likeliest; empty for a query
     Evictions evictions {}; ///< during the observation
+    CheckScope scope {};
+
+    /// Decides the first line of every format, and the exit code.
+    [[nodiscard]] CheckOutcome outcome() const { return outcomeOfDiagnosis(diagnosis, scope); }
 };
 
 /// Adds what the watch has left out on purpose: other databases, and matching keys that are not locks. Only reports say

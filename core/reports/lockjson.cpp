@@ -470,6 +470,8 @@ QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool i
         json.field("ttl_ms", ttlOrNull(event.ttlMs));
         json.field("source", lockEventSourceName(event.source));
         json.field("certain", event.certain);
+        if (event.isOfPossibleLock)
+            json.field("verdict", QLatin1StringView("possible"));
         writeEnding(json, event);
     });
 }

@@ -4,6 +4,7 @@
 #include "alerts/criticalproblems.h"
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
+#include "assessment/judgeddelta.h"
 #include "assessment/rules/expiryevidence.h"
 #include "audit/auditplace.h"
 #include "base/version.h"
@@ -154,16 +155,17 @@ void LockMeter::countImplied(const HoldChange& change)
 
 void LockMeter::take(const LockDelta& delta)
 {
-    m_locks.apply(delta);
-    for (const LockEvent& event : delta.events)
+    const JudgedDelta judged(delta);
+    m_locks.apply(judged.get());
+    for (const LockEvent& event : judged.get().events)
         count(event);
     m_sharedHolds.take(
-        delta, EvidenceMoment::of(m_clock), [this](const HoldChange& change) { countImplied(change); },
+        judged.get(), EvidenceMoment::of(m_clock), [this](const HoldChange& change) { countImplied(change); },
         [](qint32 /*database*/, const QByteArray& /*key*/, LockMode mode) {
             return mode == LockMode::Semaphore || mode == LockMode::Read;
         });
-    m_eventsMissed += delta.eventsDropped;
-    m_announcedEnds += quint64(std::ranges::count(delta.announcements.ends, false, &AnnouncedEnd::isAudited));
+    m_eventsMissed += judged.get().eventsDropped;
+    m_announcedEnds += quint64(std::ranges::count(judged.get().announcements.ends, false, &AnnouncedEnd::isAudited));
 }
 
 bool LockMeter::concerns(const AuditEntry& entry) const

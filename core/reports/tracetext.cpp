@@ -3,6 +3,7 @@
 
 #include "assessment/advice/contentioncause.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/checkoutcome.h"
 #include "assessment/results/urgency.h"
 #include "assessment/traceproblems.h"
 #include "base/durationtext.h"
@@ -281,21 +282,21 @@ QString traceExtentText(const TraceReport& report)
         .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), locks);
 }
 
-QString traceSummaryText(const TraceReport& report, qsizetype further)
+QString traceSummaryText(const TraceReport& report, const ProblemReport& further)
 {
-    const auto warnings = std::ranges::count_if(
-        report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
-    if (report.stop == TraceStop::MonitorRefused)
-        return traceExtentText(report);
-    return TraceText::tr("%1 Problems: %2.")
-        .arg(traceExtentText(report), QString::number(warnings + report.omittedWarnings + further));
+    const CheckOutcome outcome = outcomeOfTrace(report, further);
+    // Without MONITOR, a count of 0 would prove nothing.
+    if (report.stop == TraceStop::MonitorRefused && outcome.problems.current == 0)
+        return outcome.qualified(traceExtentText(report));
+    return outcome.qualified(
+        TraceText::tr("%1 Problems: %2.").arg(traceExtentText(report), QString::number(outcome.problems.current)));
 }
 
 QString traceHeadlineText(const TraceReport& report, const ProblemReport& further)
 {
     const bool hasProblems = report.hasWarnings() || !further.problems.empty();
     const QString cause = hasProblems ? QString() : leadingCauseText(explainedContention(report, further));
-    const QString summary = traceSummaryText(report, std::ssize(further.problems));
+    const QString summary = traceSummaryText(report, further);
     return cause.isEmpty() ? summary : QString(cause + u' ' + summary);
 }
 

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/problemreport.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/evidence/tracerequest.h"
 
 namespace lockscope {
-
-struct Problem;
-struct ProblemReport;
 
 // Translated plain text for a trace. Keys and client names have their control characters escaped.
 
@@ -18,7 +16,8 @@ struct ProblemReport;
 /// One line: duration, commands and locks.
 [[nodiscard]] QString traceExtentText(const TraceReport& report);
 /// The same with the number of warnings among the findings, and among the `further` problems; see traceproblems.h.
-[[nodiscard]] QString traceSummaryText(const TraceReport& report, qsizetype further = 0);
+/// It says so if the result is incomplete.
+[[nodiscard]] QString traceSummaryText(const TraceReport& report, const ProblemReport& further = {});
 /// The first line of a report: the summary, which follows a leading cause of waits if there is no problem.
 [[nodiscard]] QString traceHeadlineText(const TraceReport& report, const ProblemReport& further);
 /// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.

@@ -25,19 +25,22 @@ LeaseEnd leaseEndOf(const KeyReading& reading, const LeaseTimes& times)
     return result;
 }
 
-LockExaminer::LockExaminer(
-    const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey)
+LockExaminer::LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families, QByteArrayList namedKeys)
     : m_registry(&registry)
     , m_families(std::move(families))
-    , m_explicitMatch(explicitMatch)
-    , m_namedKey(std::move(namedKey))
+    , m_namedKeys(std::move(namedKeys))
 {
+}
+
+bool LockExaminer::isNamed(QByteArrayView key) const
+{
+    return std::ranges::any_of(m_namedKeys, [key](QByteArrayView named) { return named == key; });
 }
 
 FamilyMatch LockExaminer::recognise(const KeyReading& reading, const LockRecord* known) const
 {
     KeySample sample = reading.sample;
-    sample.explicitMatch = m_explicitMatch || (!m_namedKey.isEmpty() && sample.key == m_namedKey);
+    sample.explicitMatch = isNamed(sample.key);
     if (known) {
         sample.renewed = known->renewals > 0;
         sample.longestTtlMs = known->lease.count();
@@ -49,11 +52,27 @@ FamilyMatch LockExaminer::recognise(const KeyReading& reading, const LockRecord*
 FamilyMatch LockExaminer::recogniseNew(const KeyReading& reading) const
 {
     KeySample sample = reading.sample;
-    sample.explicitMatch = m_explicitMatch || (!m_namedKey.isEmpty() && sample.key == m_namedKey);
+    sample.explicitMatch = isNamed(sample.key);
     FamilyMatch match = m_registry->recognise(sample, m_served);
     if (match.id == FamilyId::None)
         match = m_registry->recogniseWithLostTtl(sample, m_served);
     return wants(match.id) ? match : FamilyMatch();
+}
+
+FamilyMatch LockExaminer::recogniseAsNamed(const KeyReading& reading) const
+{
+    KeySample sample = reading.sample;
+    sample.explicitMatch = true;
+    const FamilyMatch match = m_registry->recognise(sample, m_served);
+    return wants(match.id) ? match : FamilyMatch();
+}
+
+bool LockExaminer::examineAs(LockLook& look, const FamilyMatch& match) const
+{
+    look.match = match;
+    look.lock = readAs(match.id, look.reading);
+    look.deadline = leaseEndOf(look.reading, leaseTimes(look.reading.sample.ttlMs, look.lock.holders));
+    return look.lock.held;
 }
 
 LockReading LockExaminer::readAs(FamilyId family, const KeyReading& reading) const
@@ -110,9 +129,7 @@ bool LockExaminer::examine(LockLook& look, const LockRecord* known) const
 {
     if (!known || !isStill(look, *known)) {
         look.match = recogniseNew(look.reading);
-        if (look.match.id == FamilyId::None)
-            return false;
-        look.lock = readAs(look.match.id, look.reading);
+        return look.match.id != FamilyId::None && examineAs(look, look.match);
     }
     look.deadline = leaseEndOf(look.reading, leaseTimes(look.reading.sample.ttlMs, look.lock.holders));
     return look.lock.held;

@@ -33,10 +33,8 @@ struct LockLook {
 /// Tells whose lock a reading shows, and who holds it. No state but what it was told of the server; one thread.
 class LockExaminer {
 public:
-    /// `registry` outlives it; `families`: only these, none: all; `explicitMatch`: the operator named the keys,
-    /// or only `namedKey`.
-    LockExaminer(
-        const FamilyRegistry& registry, QList<FamilyId> families, bool explicitMatch, QByteArray namedKey = {});
+    /// `registry` outlives it; `families`: only these, none: all; `namedKeys`: those that the operator named exactly.
+    explicit LockExaminer(const FamilyRegistry& registry, QList<FamilyId> families = {}, QByteArrayList namedKeys = {});
 
     void setServed(const FamilySet& families) { m_served = families; }
     void setRegistry(const FamilyRegistry& registry) { m_registry = &registry; }
@@ -52,6 +50,11 @@ public:
     [[nodiscard]] FamilyMatch recognise(const KeyReading& reading, const LockRecord* known) const;
     /// The same for a key that is not known, and also if it lacks only a TTL.
     [[nodiscard]] FamilyMatch recogniseNew(const KeyReading& reading) const;
+    /// What a key would be if the operator had named it.
+    [[nodiscard]] FamilyMatch recogniseAsNamed(const KeyReading& reading) const;
+    /// Completes a look with this match. False: nobody holds the key.
+    [[nodiscard]] bool examineAs(LockLook& look, const FamilyMatch& match) const;
+    [[nodiscard]] bool isNamed(QByteArrayView key) const;
     [[nodiscard]] bool wants(FamilyId family) const { return m_families.isEmpty() || m_families.contains(family); }
 
 private:
@@ -61,8 +64,7 @@ private:
     const FamilyRegistry* m_registry;
     const QList<FamilyId> m_families;
     FamilySet m_served;
-    const bool m_explicitMatch;
-    const QByteArray m_namedKey;
+    const QByteArrayList m_namedKeys;
 };
 
 } // namespace lockscope

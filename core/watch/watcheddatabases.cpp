@@ -2,6 +2,7 @@
 #include "watch/watcheddatabases.h"
 
 #include "base/logging.h"
+#include "base/text/globpattern.h"
 #include "watch/state/statusmerge.h"
 
 #include <algorithm>
@@ -20,6 +21,11 @@ LockTracker::Options trackerOptions(const WatchOptions& options, bool keysMove)
 {
     LockTracker::Options result;
     result.explicitMatch = options.hasExplicitMatch();
+    for (const QByteArray& match : result.explicitMatch ? options.matches : QByteArrayList()) {
+        // The literal head of a pattern without a wildcard grows with the pattern.
+        if (const QByteArray key = globLiteralHead(match); key != globLiteralHead(QByteArray(match + 'x')))
+            result.exactMatches += key;
+    }
     result.possible = options.possible;
     // The key that the operator asks about may be one of a crowd.
     result.samplesAllPossible

@@ -191,8 +191,7 @@ void WatchEngine::Private::refreshStatus()
         status.followedFrom = first.followedFrom;
     }
     // What may be a lock stands in the table as well, where it is wanted.
-    const auto rows = quint64(books().store->size());
-    status.locks = options.possible ? rows - std::min(rows, status.possible) : rows;
+    status.locks = quint64(books().store->size() - books().store->possibleCount());
     status.readOnly = gate->isReadOnly();
 }
 

@@ -19,10 +19,10 @@ class HoldHistory;
 
 /// What is watched, and how hard the servers may be asked. A value.
 struct WatchOptions {
-    QList<QByteArray> matches; ///< globs of keys that count as locks; empty: every key that a family recognises
+    QList<QByteArray> matches; ///< globs that select keys; empty: all. One without a wildcard names a lock
     QList<FamilyId> families; ///< only these; empty: all
-    bool matchesOnlyLimitScan = false; ///< `matches` spares the reads of other keys, but makes no key a lock
-    QByteArray namedKey {}; ///< counts as a lock like the keys of `matches`, but does not limit the watch
+    bool matchesOnlyLimitScan = false; ///< `matches` spares the reads of other keys, but lists no additional key
+    QByteArray namedKey {}; ///< counts as a lock like an exact key in `matches`, but does not limit the watch
     QByteArray soughtName {}; ///< job queues whose keys fit this name are read first
     KeyMarks marks {}; ///< what is known of single keys
     bool possible = false; ///< also what may be a lock; it is only counted otherwise
@@ -61,7 +61,7 @@ struct WatchOptions {
     /// empty.
     std::function<void(const LockRecord&, const ServerIdentity&)> onLockRead {};
 
-    /// Whether the operator has named the keys that count as locks.
+    /// Whether the operator has selected the keys, so that all of them are read and counted.
     [[nodiscard]] bool hasExplicitMatch() const { return !matches.isEmpty() && !matchesOnlyLimitScan; }
 };
 

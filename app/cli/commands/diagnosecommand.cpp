@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/faultyholds.h"
 #include "assessment/advice/tracerefusal.h"
-#include "assessment/inconclusive.h"
 #include "assessment/observation.h"
 #include "base/files/savefile.h"
 #include "cli/commands/commands.h"
@@ -98,7 +97,6 @@ private:
     [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, LiveView& view);
     [[nodiscard]] Result<int> present(
         Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing, DiagnosisSearch& search) const;
-    [[nodiscard]] QString whyUnchecked(const DiagnosisFeed& run, const ProblemReport& diagnosis) const;
 
     TraceRequest m_request;
     Milliseconds m_limit { 0 }; // 0 until check() has chosen the default
@@ -281,7 +279,10 @@ Result<int> DiagnoseCommand::present(
     incident.target.isTraceRefused = m_isTraceRefused;
     incident.traceRefusal = m_traceRefusal;
     incident.answer = answer;
+    incident.scope.needsTrace = !m_isPassive;
     incident.evictions = run.evictions();
+    if (const std::optional<BlindSpot> evictions = run.evictionsSpot())
+        incident.diagnosis.coverage.add(*evictions);
     addOmissions(incident, run.period().locks().status());
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
@@ -309,25 +310,12 @@ Result<int> DiagnoseCommand::present(
         if (const Status saved = saveFile(m_output, incidentFileContents(incident, m_output)); !saved)
             return fail(saved.error());
     }
-    const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;
+    if (m_failsOnFindings)
+        return checkStatus(session, incident.outcome());
+
     const auto isRememberedPast = [](const Problem& problem) { return problem.remembered && problem.hasEnded(); };
-    if (std::ranges::all_of(counted.problems, isRememberedPast) && !run.isReachable())
-        return session.exitStatus(diagnoseUnreachableStatus);
-    return m_failsOnFindings ? checkStatus(session, briefing.hasFindings(counted), whyUnchecked(run, diagnosis))
-                             : session.exitStatus(0);
-}
-
-QString DiagnoseCommand::whyUnchecked(const DiagnosisFeed& run, const ProblemReport& diagnosis) const
-{
-    // A trace that lost its connection before MONITOR started has no report.
-    if (!m_isTraceRefused && !m_traceRefusal.isEmpty())
-        return m_traceRefusal;
-
-    Coverage coverage = diagnosis.coverage;
-    const WatchStatus& status = run.period().locks().status();
-    if (m_query && status.unreadableKeys.contains(m_query->text()))
-        coverage.add(unreadableKeysSpot(status.unreadable, true));
-    return whyInconclusive(coverage, run.period().trace());
+    const bool hasNoAnswer = std::ranges::all_of(diagnosis.problems, isRememberedPast) && !run.isReachable();
+    return session.exitStatus(hasNoAnswer ? diagnoseUnreachableStatus : 0);
 }
 
 } // namespace

@@ -17,6 +17,7 @@
 #include "cli/session/waitercounts.h"
 #include "errors/errortext.h"
 #include "families/familyregistry.h"
+#include "families/selectedkey.h"
 #include "locks/status/omissiontext.h"
 #include "recording/recordedcoverage.h"
 #include "reports/lockjson.h"
@@ -48,7 +49,7 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
         !pattern.isEmpty() && !pattern.contains('*') && !isShortKey(pattern))
         texts += Cli::tr("a pattern must match the whole key. To match part of a key, use '*%1*'")
                      .arg(displayText(pattern));
-    if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
+    if (snapshot.status.possible > snapshot.locks.size() && !invocation.deployment.watch.possible)
         texts += Cli::tr("use --possible to show possible locks and why each one is uncertain");
     if (snapshot.status.completeness.keysScanned > 0)
         texts += Cli::tr("to catch short-lived locks, use the watch command. To inspect a specific key, run 'show "
@@ -226,8 +227,11 @@ void ListCommand::namePossibleLocks(Session& session, const LockSnapshot& snapsh
     if (!m_choice.columns.empty() || invocation().deployment.watch.possible)
         return;
 
-    const QList<PossibleLock> likeliest = likeliestPossibleLocks(
-        snapshot.status.possibleSample, m_choice.filter.value_or(LockFilter()), snapshot.takenAt);
+    // The table has the keys that a pattern has selected.
+    QList<PossibleLock> unlisted = snapshot.status.possibleSample;
+    unlisted.removeIf([](const PossibleLock& key) { return key.hold && isOnlySelected(*key.hold); });
+    const QList<PossibleLock> likeliest
+        = likeliestPossibleLocks(unlisted, m_choice.filter.value_or(LockFilter()), snapshot.takenAt);
     for (const PossibleLock& key : likeliest) {
         const QString line = possibleLockLine(key, snapshot.takenAt);
         session.note(snapshot.status.databases.size() > 1

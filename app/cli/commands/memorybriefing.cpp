@@ -152,21 +152,15 @@ void MemoryBriefing::addTo(Incident& incident) const
         incident.past.append(reportedIncident(problem, incident.diagnosis));
     incident.actions += related.takeOvers;
 
+    // With --since, the operator asks about the past as well.
+    if (!m_query.sinceMs)
+        incident.scope.sinceMs = m_query.observedSinceMs;
+
     const QueryMatcher* matcher = m_period.matcher();
     for (const auto& [group, sentence] : m_recall->slowdowns) {
         if (!matcher || matcher->concernsGroup(group.first, group.second))
             incident.slowdowns += sentence;
     }
-}
-
-bool MemoryBriefing::hasFindings(const ProblemReport& report) const
-{
-    return std::ranges::any_of(report.problems, [this](const Problem& problem) {
-        const bool wasFixedEarlier
-            = problem.resolution == Resolution::ReleasedInTime && problem.endedAtMs < m_query.observedSinceMs;
-        const bool isEarlier = problem.hasEnded() && (problem.remembered || wasFixedEarlier);
-        return problem.severity != TraceSeverity::Info && (!isEarlier || m_query.sinceMs);
-    });
 }
 
 QString MemoryBriefing::recording() { return m_session.recall({}, std::chrono::hours(1))->recording; }

@@ -24,8 +24,6 @@ public:
     void update();
     /// Adds the recorded incidents and slowdowns, and who has taken locks over.
     void addTo(Incident& incident) const;
-    /// Whether a warning counts for the exit code. One that had ended before the diagnosis counts only with `--since`.
-    [[nodiscard]] bool hasFindings(const ProblemReport& report) const;
     /// The recording that memory has read; it need not exist.
     [[nodiscard]] QString recalledRecording() const { return m_recall->recording; }
     /// The most complete recording, for an exported report.

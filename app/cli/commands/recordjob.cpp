@@ -39,6 +39,7 @@ Status RecordJob::attach(LiveDeployment& deployment)
     options.consumer = [this](const LockDelta& delta) {
         followLinks(delta.status);
         reportBlindSpots(delta.status);
+        reportSelectedKeys(delta);
         if (const QString text = m_lowMemory.take(delta.status); !text.isEmpty())
             complain(text);
         QList<ServerIdentity> servers;
@@ -188,6 +189,14 @@ void RecordJob::reportBlindSpots(const WatchStatus& status)
             note(spot.kind == Kind::SampledKeys ? Cli::tr("%1 (use --deep to read these keys)").arg(spot.message)
                                                 : spot.message);
     }
+}
+
+void RecordJob::reportSelectedKeys(const LockDelta& delta)
+{
+    const QString& familiesFile = m_session.invocation().families->path();
+    if (const QString text = m_selectedKeys.take(delta, m_invocation.deployment.watch.matches, familiesFile);
+        !text.isEmpty())
+        complain(text);
 }
 
 void RecordJob::reportFailure(const Error& error)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/commands/selectedkeysnote.h"
 #include "cli/session/lowmemorynote.h"
 #include "cli/session/session.h"
 #include "deployment/watchsession.h"
@@ -58,6 +59,7 @@ private:
     void followDeclarations();
     void followLinks(const WatchStatus& status);
     void reportBlindSpots(const WatchStatus& status);
+    void reportSelectedKeys(const LockDelta& delta);
     void reportStorage();
 
     Session& m_session;
@@ -74,6 +76,7 @@ private:
     QList<BlindSpot::Kind> m_reportedSpots; ///< each kind is reported once
     QList<ServerIdentity> m_servers; ///< the reachable ones, or the last that were
     LowMemoryNote m_lowMemory;
+    SelectedKeysNote m_selectedKeys;
     bool m_wasReady = false;
 };
 

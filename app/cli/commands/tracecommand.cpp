@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/inconclusive.h"
+#include "assessment/checkoutcome.h"
 #include "assessment/traceproblems.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
@@ -317,14 +317,12 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
                 report.stopDetail, report.refusal->endpoint);
         error.command = report.refusal->command;
         session.streams().err->write(errorText(error, name(), invocation().json));
-        return traceRefusedStatus;
+        return m_failsOnFindings ? session.exitStatus(outcomeOfTrace(report, further).exitCode()) : traceRefusedStatus;
     }
     // The text report has a line for this.
     if (invocation().json || invocation().quiet || invocation().verbose)
         session.noteCoverage(report.coverage);
-    const bool hasWarnings = report.hasWarnings() || further.hasWarnings();
-    return m_failsOnFindings ? checkStatus(session, hasWarnings, whyInconclusive(report.coverage, &report))
-                             : session.exitStatus(0);
+    return m_failsOnFindings ? checkStatus(session, outcomeOfTrace(report, further)) : session.exitStatus(0);
 }
 
 } // namespace

@@ -251,10 +251,8 @@ void Watch::pull()
     const std::optional<LockFilter>& filter = m_wishes.choice.filter;
     if (!m_onScreen && filter)
         delta->events = fittingEvents(*delta, m_mirror, *filter, SystemClock::instance().now());
-    if (m_session.invocation().deployment.watch.possible) {
-        hidePossibleSecrets(delta->changed);
-        hidePossibleSecrets(delta->events);
-    }
+    hidePossibleSecrets(delta->changed);
+    hidePossibleSecrets(delta->events);
     if (!m_onScreen)
         writeEvents(*delta);
     if (!m_onScreen && m_wishes.printsActions) {

@@ -343,7 +343,7 @@ std::vector<Option> scanningOptions(Invocation& invocation)
         return {};
     };
     return {
-        { "match", "GLOB", Cli::tr("treat only keys that match this pattern as locks; can be specified more than once"),
+        { "match", "GLOB", Cli::tr("read only the keys that match this pattern; can be specified more than once"),
             addMatch, true },
         { "family", "NAME", Cli::tr("include only locks from this library; can be specified more than once"),
             texts(typed.families), true },

@@ -96,20 +96,15 @@ Result<bool> askForTrace(Session& session, const TraceRequest& request, LiveView
 Option failOnFindingsOption(bool& isSet)
 {
     return { "fail-on-findings", "",
-        Cli::tr("exit with code 5 if any finding has warning or critical severity, or else with code 1 if the trace "
-                "broke off or a master or a lock could not be read"),
+        Cli::tr("exit with code 5 if the report counts a problem, or else with code 1 if the report is incomplete"),
         flag(isSet) };
 }
 
-int checkStatus(Session& session, bool hasFindings, const QString& whyInconclusive)
+int checkStatus(Session& session, const CheckOutcome& outcome)
 {
-    constexpr int inconclusiveStatus = 1;
-    constexpr int findingsStatus = 5;
-    if (hasFindings || whyInconclusive.isEmpty() || session.interrupted())
-        return session.exitStatus(hasFindings ? findingsStatus : 0);
-
-    session.complain(Cli::tr("the check is inconclusive: %1").arg(whyInconclusive));
-    return inconclusiveStatus;
+    if (outcome.result() == CheckOutcome::Result::Incomplete && !session.interrupted())
+        session.complain(Cli::tr("the check is inconclusive: %1").arg(outcome.gap));
+    return session.exitStatus(outcome.exitCode());
 }
 
 bool isUnsafeTrace(const Error& error) { return error.kind == ErrorKind::Busy && error.serverCode.isEmpty(); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/checkoutcome.h"
 #include "cli/options/option.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/evidence/tracerequest.h"
@@ -32,7 +33,7 @@ class Session;
 
 /// `--fail-on-findings` of `trace` and `diagnose`. `isSet` outlives the option.
 [[nodiscard]] Option failOnFindingsOption(bool& isSet);
-/// The exit code under that option. Prints `whyInconclusive` if that decides the code.
-[[nodiscard]] int checkStatus(Session& session, bool hasFindings, const QString& whyInconclusive);
+/// The exit code under that option. Prints what was not seen if that decides the code.
+[[nodiscard]] int checkStatus(Session& session, const CheckOutcome& outcome);
 
 } // namespace lockscope::cli

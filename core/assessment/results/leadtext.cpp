@@ -313,7 +313,7 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
         return LeadWords::tr("%n problems found.", nullptr, pluralCount(problems.current));
     if (groups.unverified > 0)
         return unverifiedText(groups);
-    if (problems.past() > 0)
+    if (report.counts().past() > 0)
         return noCurrentProblemsText(report.coverage.isComplete());
     if (groups.total() == 0) {
         return report.duration.count() > 0
@@ -321,9 +321,9 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
             : LeadWords::tr("No lock activity was seen.");
     }
     if (followsNews)
-        return report.coverage.isComplete() ? QString() : LeadWords::tr("The result is incomplete.");
+        return {};
     return report.coverage.isComplete() ? LeadWords::tr("No problems found.")
-                                        : LeadWords::tr("No problems found so far, but the result is incomplete.");
+                                        : LeadWords::tr("No problems found so far.");
 }
 
 } // namespace
@@ -383,7 +383,11 @@ QString openHoldPhrase(const Lead& lead)
 
 QString answerText(const ProblemReport& report, const QString& slowdown)
 {
-    const ProblemCounts problems = report.counts();
+    return answerText(report, report.counts(), slowdown);
+}
+
+QString answerText(const ProblemReport& report, const ProblemCounts& problems, const QString& slowdown)
+{
     QString news;
     if (problems.current == 0) {
         const QString cause = leadingCauseText(explainedContention(report));

@@ -28,6 +28,8 @@ struct LeadText {
 /// the coverage is complete. Without a current problem, it begins with a leading cause of waits, or else with
 /// `slowdown`, which is a sentence or empty.
 [[nodiscard]] QString answerText(const ProblemReport& report, const QString& slowdown = {});
+/// The same, but it counts only `problems`.
+[[nodiscard]] QString answerText(const ProblemReport& report, const ProblemCounts& problems, const QString& slowdown);
 /// `No problem was proven, but 2 of 21 lock groups could not be verified.`
 [[nodiscard]] QString unverifiedText(const ResultCounts& counts);
 /// `Lock groups: 17 worked normally, 1 could not be verified.` Empty if all groups have problems.

@@ -158,13 +158,6 @@ bool isRelatedProblem(const Problem& problem, const QueryMatcher& matcher)
     }) || std::ranges::any_of(problem.locks, [&](const SharedLock& lock) { return matcher.concerns(*lock); });
 }
 
-ProblemReport countedProblems(ProblemReport report, const QueryAnswer& answer)
-{
-    if (answer.query.kind() == LockQuery::Kind::KeyOrName && answer.matchedAs != MatchedAs::Key)
-        std::erase_if(report.problems, [](const Problem& problem) { return !problem.keys.isEmpty(); });
-    return report;
-}
-
 QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const ProblemFinder& finder,
     std::vector<SharedLock> held, const TraceReport* trace)
 {

@@ -25,10 +25,6 @@ struct QueryAnswer {
 /// Whether the problem names a matching lock, or concerns the whole server.
 [[nodiscard]] bool isRelatedProblem(const Problem& problem, const QueryMatcher& matcher);
 
-/// `report` with only the problems that count for scripts. Scripts pass keys that may be free, so the problems of other
-/// locks with such a name do not count.
-[[nodiscard]] ProblemReport countedProblems(ProblemReport report, const QueryAnswer& answer);
-
 /// Limits `report` to the matching locks, and returns the rest with the matches. Nothing that the report had found is
 /// lost. `report` has its group results, made from `finder`, `held` and `trace`, which may be null. Pure function.
 [[nodiscard]] QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const ProblemFinder& finder,

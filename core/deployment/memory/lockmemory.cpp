@@ -23,6 +23,7 @@
 #include "memory/tracedlockkeys.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "problems/incidentproblems.h"
+#include "watch/discovery/keytemplate.h"
 #include "watch/holds/holdhistory.h"
 #include "watch/holds/holdreview.h"
 #include "watch/scanning/possiblesample.h"
@@ -707,7 +708,9 @@ void LockMemory::addProblems(Recall& recall, const RecallQuery& query)
         present.now = EvidenceMoment::of(m_clock);
         present.now.wallMs += one.clockOffset.count();
         Problem problem = problemOfIncident(std::move(incident), present);
-        const bool isAsked = !m_places.selection.matches.isEmpty() || problem.keys.contains(m_namedKey);
+        const bool isAsked = std::ranges::any_of(problem.keys, [this](const QByteArray& key) {
+            return key == m_namedKey || m_places.selection.matches.contains(globEscaped(key));
+        });
         if (appliesToPresent(one, origin, problem) && (isAsked || !isAboutUnlistedClaim(problem, present))
             && (!problem.hasEnded() || query.extent == RecallQuery::Extent::Everything))
             recall.problems.push_back(std::move(problem));

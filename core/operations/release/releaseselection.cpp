@@ -10,6 +10,7 @@
 #include "families/lonevalue.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "families/selectedkey.h"
 #include "locks/lockage.h"
 #include "operations/release/baretoken.h"
 #include "operations/release/holdcondition.h"
@@ -127,8 +128,8 @@ ReleaseSelection ReleaseSelection::ofListing(
     const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
     QByteArrayList unmeasured;
     for (const LockRecord& lock : locks) {
-        // Only the pattern or only the value suggests a lock, so no option selects the key.
-        if ((verdictOf(lock) == Verdict::None && isPossible(lock)) || restsOnlyOnValue(lock)) {
+        // The value is data, or is all that suggests a lock, so no option selects the key.
+        if ((verdictOf(lock) == Verdict::None && isPossible(lock) && !isOnlySelected(lock)) || restsOnlyOnValue(lock)) {
             if (selection.matches(lock))
                 selection.m_onlyByName.append(lock.key);
             continue;

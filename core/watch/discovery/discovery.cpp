@@ -67,7 +67,7 @@ Discovery::Discovery(const ConnectionSpec& spec, const std::shared_ptr<const Com
     , m_queue(m_connection, clock, m_budget,
           [this](const KeyReading& reading, const ChangeHints& /*hints*/) { handleReading(reading); })
     , m_scanner(m_connection, clock, {})
-    , m_examiner(m_registry, {}, false)
+    , m_examiner(m_registry)
     , m_ages(watch, m_registry, spec.database)
 {
     m_queue.setNameTest([this](QByteArrayView key) { return m_registry.isDeclaredName(key); });

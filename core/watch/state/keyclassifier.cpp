@@ -4,6 +4,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/lonevalue.h"
 #include "families/model/bytetests.h"
+#include "families/selectedkey.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/verdict.h"
 #include "watch/holds/holdhistory.h"
@@ -33,6 +34,9 @@ constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
 constexpr const char* onlyItsValue
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "only the value suggests a lock, and the value may be an ID or a secret");
 
+constexpr const char* onlyThePattern
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key matches your pattern, but nothing else suggests a lock");
+
 constexpr const char* usedAsLock
     = QT_TRANSLATE_NOOP("lockscope::Rules", "clients were seen to acquire and release the key");
 
@@ -57,6 +61,12 @@ bool hasBlockingValue(const KeyMarks& marks, qint32 database, const KeySample& s
 {
     const quint64 id = marks.isEmpty() ? 0 : marks.entryOf(database, sample.key).blockingTokenId;
     return id != 0 && id == traceTokenId(sample.value);
+}
+
+QByteArrayList exactlyNamedKeys(const KeyClassifier::Options& options)
+{
+    return options.namedKey.isEmpty() ? options.exactMatches
+                                      : options.exactMatches + QByteArrayList { options.namedKey };
 }
 
 } // namespace
@@ -99,7 +109,7 @@ private:
 KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     : m_options(std::move(options))
     , m_isKnown(std::move(isKnown))
-    , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch, m_options.namedKey)
+    , m_examiner(*m_options.registry, m_options.families, exactlyNamedKeys(m_options))
     , m_holds(m_options.holds ? m_options.holds : std::make_shared<HoldHistory>())
 {
     m_possibleSample.keepCrowds(m_options.samplesAllPossible);
@@ -117,6 +127,17 @@ void KeyClassifier::setServed(const FamilySet& families)
 {
     m_served = families;
     m_examiner.setServed(families);
+}
+
+FamilyId KeyClassifier::familyOf(const KeyReading& reading) const
+{
+    const FamilyId own = m_examiner.recogniseNew(reading).id;
+    return own == FamilyId::None && m_options.explicitMatch ? m_examiner.recogniseAsNamed(reading).id : own;
+}
+
+bool KeyClassifier::isSelectedByPattern(QByteArrayView key) const
+{
+    return m_options.explicitMatch && !m_examiner.isNamed(key);
 }
 
 bool KeyClassifier::isMarked(QByteArrayView key) const
@@ -232,7 +253,7 @@ void KeyClassifier::observeMissing(const KeyReading& reading)
 
 /// Makes a lock of a key that has been seen used as one, and collects such evidence for a possible lock. Returns
 /// whether the key is recognized now.
-bool KeyClassifier::weighUse(LockLook& look, bool isRecognised)
+bool KeyClassifier::weighUse(LockLook& look, bool isRecognised, bool isSelected)
 {
     const KeySample& sample = look.reading.sample;
     const bool isWatched = m_options.observesRenewals;
@@ -256,7 +277,7 @@ bool KeyClassifier::weighUse(LockLook& look, bool isRecognised)
 
     // A release by pattern selects from a single scan by the key's own verdict, and nobody need look at its selection.
     const bool isPromotable = isWatched ? isRecognised || m_examiner.wants(registry().byName("plain"))
-                                        : isRecognised && look.match.own == Verdict::Possible;
+                                        : isSelected || (isRecognised && look.match.own == Verdict::Possible);
     if (!isPromotable)
         return isRecognised;
 
@@ -323,8 +344,8 @@ std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(LockStore& store
 /// Recognizes a key by FamilyRegistry::recogniseByScript(). Returns whether it did.
 bool KeyClassifier::weighScript(LockLook& look, bool isRecognised) const
 {
-    // The operator's pattern has already made a lock of such a key.
-    if (m_options.explicitMatch || !isTokenKnown(look.reading))
+    // Its exact name has already made a lock of such a key.
+    if (m_options.exactMatches.contains(look.reading.sample.key) || !isTokenKnown(look.reading))
         return false;
 
     const KeySample& sample = look.reading.sample;
@@ -340,6 +361,28 @@ bool KeyClassifier::weighScript(LockLook& look, bool isRecognised) const
     look.lock = registry().read(match->id, sample);
     look.deadline = leaseEndOf(look.reading, { sample.ttlMs, sample.ttlMs });
     return true;
+}
+
+/// Makes a possible lock of a key that would be a lock or a possible lock if the operator had named it exactly.
+KeyClassifier::Selection KeyClassifier::weighSelection(LockLook& look, bool isRecognised) const
+{
+    const bool isLock = isRecognised && verdictAt(look.match.recognition.confidence) == Verdict::Lock;
+    if (isLock || !isSelectedByPattern(look.reading.sample.key))
+        return Selection::None;
+
+    FamilyMatch named = m_examiner.recogniseAsNamed(look.reading);
+    if (named.id == FamilyId::None)
+        return Selection::None;
+
+    const bool isListed = verdictAt(named.recognition.confidence) == Verdict::Lock;
+    const Selection selection = isListed ? Selection::Listed : Selection::Counted;
+    if (isRecognised)
+        return selection;
+
+    named.own = Verdict::None;
+    if (isListed)
+        named.recognition = { lostTtlConfidence, "", onlyThePattern };
+    return m_examiner.examineAs(look, named) ? selection : Selection::None;
 }
 
 /// Makes a possible lock of a key that has a token and few similar keys, whatever its name. Returns whether it did.
@@ -512,19 +555,29 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
         m_similar.postpone(key);
         return false;
     }
-    if (!weighBehaviour(look, weighUse(look, isLock || isByScript)))
+
+    const Selection selection = weighSelection(look, isLock || isByScript);
+    const bool isRecognised = isLock || isByScript || selection != Selection::None;
+    if (!weighBehaviour(look, weighUse(look, isRecognised, selection == Selection::Listed)))
         return admitByValue(look);
 
     look.match.isMarked = isMarkedLock;
+    return admit(look, selection == Selection::Listed);
+}
+
+/// The last step of classify() for a recognized key, with the same result.
+bool KeyClassifier::admit(LockLook& look, bool isListedAsPossible)
+{
     nameRegistry(look);
     Recognition& recognition = look.match.recognition;
     const Verdict verdict = verdictAt(recognition.confidence);
     if (verdict == Verdict::Possible) {
         recognition.doubt = *recognition.doubt ? recognition.doubt : littleSpeaks;
+        recognition.confidence = isListedAsPossible ? selectedKeyConfidence : recognition.confidence;
         m_possibleSample.note(m_database, look, m_holds->earlier());
     }
-    countPossible(key, verdict);
-    return verdict == Verdict::Lock || m_options.possible;
+    countPossible(look.reading.sample.key, verdict);
+    return verdict == Verdict::Lock || m_options.possible || isListedAsPossible;
 }
 
 } // namespace lockscope

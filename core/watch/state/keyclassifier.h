@@ -24,7 +24,7 @@ class KeyClassifier {
 public:
     struct Options {
         bool possible = false; ///< possible locks belong in the table too
-        bool explicitMatch = false; ///< the operator named the keys that count as locks
+        bool explicitMatch = false; ///< the operator's patterns have selected all keys that are read
         QList<FamilyId> families {}; ///< only these; empty: all
         bool observesRenewals = true; ///< false for a single scan
         KeyMarks marks {};
@@ -32,6 +32,7 @@ public:
         QByteArray namedKey {}; ///< see WatchOptions
         std::shared_ptr<HoldHistory> holds {}; ///< keeps the keys that were used as locks; null: the classifier's own
         bool samplesAllPossible = false; ///< see WatchOptions
+        QByteArrayList exactMatches {}; ///< the keys of the patterns that have no wildcard
     };
     using KnownTest = std::function<bool(const QByteArray& key)>;
     using SlotTest = std::function<bool(const LockStore::Slot&)>;
@@ -53,6 +54,10 @@ public:
     [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
     [[nodiscard]] const LockExaminer& examiner() const { return m_examiner; }
     [[nodiscard]] bool wantsAllFamilies() const { return m_options.families.isEmpty(); }
+    /// The family as which a key that is not known could be listed or counted; None if there is none.
+    [[nodiscard]] FamilyId familyOf(const KeyReading& reading) const;
+    /// Whether the key is read because of a pattern with a wildcard.
+    [[nodiscard]] bool isSelectedByPattern(QByteArrayView key) const;
     /// Whether the operator has marked this key, Lockscope has acquired it, or clients have used it as a lock.
     [[nodiscard]] bool isMarked(QByteArrayView key) const;
     [[nodiscard]] bool isMarkedAsData(QByteArrayView key) const;
@@ -102,14 +107,22 @@ public:
 
 private:
     class RegistrySearch;
+    /// What a pattern adds to a key that is no lock by itself.
+    enum class Selection : quint8 {
+        None,
+        Counted, ///< a possible lock whose value looks like data
+        Listed, ///< a possible lock that belongs in the table
+    };
 
     [[nodiscard]] std::optional<KeyMark> markOf(const KeySample& sample) const;
     [[nodiscard]] bool weighScript(LockLook& look, bool isRecognised) const;
+    [[nodiscard]] Selection weighSelection(LockLook& look, bool isRecognised) const;
+    [[nodiscard]] bool admit(LockLook& look, bool isListedAsPossible);
     [[nodiscard]] bool weighLoneValue(LockLook& look) const;
     [[nodiscard]] bool admitByValue(LockLook& look);
     [[nodiscard]] bool waitsForScan(const LockLook& look) const;
     [[nodiscard]] bool askCompany(LockLook& look);
-    [[nodiscard]] bool weighUse(LockLook& look, bool isRecognised);
+    [[nodiscard]] bool weighUse(LockLook& look, bool isRecognised, bool isSelected);
     [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
     void nameRegistry(LockLook& look) const;
 

@@ -107,7 +107,7 @@ void LockEventWriter::addFieldEnding(
 
 /// Each hold passes through the store to get an id of its own. No consumer sees the record.
 void LockEventWriter::addUnread(
-    WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds)
+    WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds, Verdict verdict)
 {
     if (holds.empty() || !m_isOn || m_table.store->find(place.database, key))
         return;
@@ -123,6 +123,7 @@ void LockEventWriter::addUnread(
         LockEvent acquired = lockEventOf(slot.record(), LockEventKind::Acquired, source, m_clock);
         acquired.certain = false;
         acquired.unread = true;
+        acquired.isOfPossibleLock = verdict == Verdict::Possible;
         const HoldSummary summary { .heldMs = std::chrono::round<Milliseconds>(hold.until - hold.from).count(),
             .isStartKnown = true,
             .isAmbiguous = hold.isAmbiguous,
@@ -133,6 +134,7 @@ void LockEventWriter::addUnread(
         evidence.verb = hold.verb;
         LockEvent ended = endingOf(slot.record(), decideEnding(evidence), source);
         ended.unread = true;
+        ended.isOfPossibleLock = verdict == Verdict::Possible;
         ended.hold = summary;
         m_table.events->push(std::move(ended));
         m_table.store->remove(slot);

@@ -28,7 +28,8 @@ public:
     /// The ending of a hash field, which `field` describes, in a key that remains.
     void addFieldEnding(const LockRecord& field, const HoldEnding& ending, SteadyTime readAt, LockEventSource source);
     /// An acquisition and an ending for each hold. Does nothing while the key is in the table.
-    void addUnread(WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
+    void addUnread(WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds,
+        Verdict verdict = Verdict::Lock);
     /// `sinceMs`: wall clock.
     void addGap(WatchedPlace place, qint64 sinceMs);
 

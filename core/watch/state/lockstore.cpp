@@ -136,8 +136,18 @@ LockRecord& LockStore::edit(Slot& slot)
     return record;
 }
 
+void LockStore::countAsPossible(Slot& slot, bool isCounted)
+{
+    if (slot.m_isPossible == isCounted)
+        return;
+
+    slot.m_isPossible = isCounted;
+    m_possibleCount = isCounted ? m_possibleCount + 1 : m_possibleCount - 1;
+}
+
 void LockStore::touch(Slot& slot)
 {
+    countAsPossible(slot, slot.alive && verdictAt(slot.record().confidence) == Verdict::Possible);
     if (slot.dirty)
         return;
     slot.dirty = true;
@@ -200,6 +210,7 @@ void LockStore::remove(Slot& slot)
     Q_ASSERT(slot.alive);
     eraseCell(cellOf(slot));
     --m_size;
+    countAsPossible(slot, false);
     const LockId id = slot.record().id;
     if (slot.told)
         m_removed.push_back(id);

@@ -43,6 +43,7 @@ public:
         QExplicitlySharedDataPointer<SharedLock::Node> m_node;
         quint32 m_generation = 0; ///< survives the tenants
         bool m_isShared : 1 = false; ///< a consumer has the node: the next change makes another
+        bool m_isPossible : 1 = false; ///< counted in possibleCount()
 
     public:
         bool alive : 1 = false;
@@ -57,6 +58,8 @@ public:
     Q_DISABLE_COPY(LockStore)
 
     [[nodiscard]] size_t size() const { return m_size; }
+    /// The possible locks among them, as of the last touch() of each.
+    [[nodiscard]] size_t possibleCount() const { return m_possibleCount; }
     /// One past the highest slot ever used, for walking.
     [[nodiscard]] quint32 slotCount() const { return m_slotCount; }
     /// Any slot below slotCount(), alive or not.
@@ -139,6 +142,7 @@ private:
     [[nodiscard]] quint32 takeFreeSlot();
     [[nodiscard]] Slot& storedSlot(quint32 index) { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
     void applyPostponed(quint32 index);
+    void countAsPossible(Slot& slot, bool isCounted);
     void dropPostponed();
     void growIndex();
     void eraseCell(size_t position);
@@ -147,6 +151,7 @@ private:
     std::deque<quint32> m_free; // oldest first
     std::vector<quint32> m_index; // cells by hash; open addressing, linear probing, at most half full
     size_t m_size = 0;
+    size_t m_possibleCount = 0;
     quint32 m_slotCount = 0;
     std::vector<quint32> m_changed;
     std::vector<LockId> m_removed;

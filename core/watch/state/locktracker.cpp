@@ -9,6 +9,7 @@
 #include "families/model/ownerhints.h"
 #include "families/model/valuekind.h"
 #include "families/publictoken.h"
+#include "families/selectedkey.h"
 #include "families/separatelocks.h"
 #include "watch/state/endedfields.h"
 #include "watch/state/lockannotations.h"
@@ -133,9 +134,9 @@ void takeMatch(LockRecord& record, const FamilyMatch& match)
 LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books)
     : m_clock(clock)
     , m_options(std::move(options))
-    , m_classifier(
-          { m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines, m_options.marks,
-              m_options.registry, m_options.namedKey, m_options.holds, m_options.samplesAllPossible },
+    , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
+                       m_options.marks, m_options.registry, m_options.namedKey, m_options.holds,
+                       m_options.samplesAllPossible, m_options.exactMatches },
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
@@ -438,6 +439,7 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     }
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - record.verifiedAt);
     takeMatch(record, look.match);
+    m_store.touch(slot);
     record.type = look.reading.sample.type;
     setHolders(record, look.lock, elapsed, { look.reading.receivedAt, look.reading.sample.serverMs });
     record.extras.set(&LockExtras::owner, ownerOf(record));
@@ -528,7 +530,7 @@ void LockTracker::insert(const LockLook& look)
     const KeySample& sample = look.reading.sample;
     std::vector<UnreadHold> unread = m_endings.announced().takeBeforeHolder(sample.key, countsTouches);
     m_watched.events->noteMissed(2 * m_endings.removeUnproven(unread, sample.key, sample.value));
-    m_events.addUnread(m_place, sample.key, look.match.id, unread);
+    m_events.addUnread(m_place, sample.key, look.match.id, unread, verdictAt(look.match.recognition.confidence));
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
@@ -685,6 +687,7 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, c
     const std::optional<LockRecord> before = handedOver.isEmpty() ? std::nullopt : std::optional(record);
     const QByteArray tokenBefore = record.token;
     const FamilyId familyBefore = record.family;
+    const bool wasPossible = isPossible(record);
     takeMatch(record, look.match);
     const bool typeChanged = record.type != look.reading.sample.type;
     record.type = look.reading.sample.type;
@@ -703,7 +706,7 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, c
         dateByOldestHolder(record);
     if (before)
         reportHandovers(*before, record, look, unreported);
-    if (changed || typeChanged || familyBefore != record.family)
+    if (changed || typeChanged || familyBefore != record.family || wasPossible != isPossible(record))
         m_store.touch(slot);
 }
 
@@ -757,7 +760,12 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
     match.isMarked = record.extras->isMarked;
     if (match.id == FamilyId::None || match.id == record.family || match.recognition.confidence <= record.confidence)
         return;
+    // A key that a pattern has selected keeps that standing until it is a lock.
+    if (isOnlySelected(record) && verdictAt(match.recognition.confidence) != Verdict::Lock)
+        return;
+
     takeMatch(record, match);
+    m_store.touch(slot);
     record.extras.set(&LockExtras::owner, ownerOf(record));
 }
 
@@ -799,8 +807,13 @@ void LockTracker::reportMissing(QByteArrayView key)
         && (mayBeElsewhere || !m_classifier.wantsAllFamilies() || registry().isAuxiliary(key, KeyType::String)))
         return;
     m_endings.announced().noteSeenEnd(key, holds.back().until - holds.back().from, holds.back().until);
-    if (!m_classifier.isMarkedAsData(key))
-        m_events.addUnread(m_place, key, remembered == FamilyId::None ? registry().byName("plain") : remembered, holds);
+    if (m_classifier.isMarkedAsData(key))
+        return;
+
+    const bool isNew = remembered == FamilyId::None;
+    const bool hasOnlyPattern = isNew && m_classifier.isSelectedByPattern(key) && !isLockByName(key);
+    m_events.addUnread(m_place, key, isNew ? registry().byName("plain") : remembered, holds,
+        hasOnlyPattern ? Verdict::Possible : Verdict::Lock);
 }
 
 std::optional<Disappearance> LockTracker::unexplainedEnd(const KeyReading& reading, const ChangeHints& hints)
@@ -853,6 +866,7 @@ void LockTracker::remove(
     const LockRecord& record = slot.record();
     const QByteArray key = record.key;
     const FamilyId family = record.family;
+    const Verdict verdict = verdictAt(record.confidence);
     const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
     m_endings.noteEnding(ending, m_clock.now());
     if (ending.kind == LockEventKind::Expired || ending.kind == LockEventKind::Released) {
@@ -863,12 +877,12 @@ void LockTracker::remove(
         }
     }
     m_events.addEnding(record, ending, timing, source);
-    if (m_options.keepEvents && verdictAt(record.confidence) == Verdict::Lock)
+    if (m_options.keepEvents && verdict == Verdict::Lock)
         m_endings.announced().rememberName(key, family);
     if (m_options.keepDeadlines)
         m_reviewer.noteEnding(record, ending, timing.until);
     drop(slot);
-    m_events.addUnread(m_place, key, family, m_endings.announced().takeAfterEnd(key, countsTouches));
+    m_events.addUnread(m_place, key, family, m_endings.announced().takeAfterEnd(key, countsTouches), verdict);
 }
 
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)

@@ -20,7 +20,7 @@ class LockTracker {
 public:
     struct Options {
         bool possible = false; ///< keeps as well what may be a lock
-        bool explicitMatch = false; ///< the operator named the keys that count as locks
+        bool explicitMatch = false; ///< the operator's patterns have selected all keys that are read
         QList<FamilyId> families {}; ///< only these; empty: all
         bool keepEvents = true;
         bool keepDeadlines = true; ///< false: nobody will ask for nextDeadline()
@@ -30,6 +30,7 @@ public:
         std::shared_ptr<HoldHistory> holds {}; ///< null: the tracker learns on its own
         QByteArray namedKey {}; ///< see WatchOptions
         bool samplesAllPossible = false; ///< likewise
+        QByteArrayList exactMatches {}; ///< the keys of the patterns that have no wildcard
     };
     /// What removeByEvent() did.
     enum class Removal : quint8 {
@@ -64,10 +65,7 @@ public:
     [[nodiscard]] const FamilyRegistry& registry() const { return m_classifier.registry(); }
     /// Whether a key that is not known, and reads so, could be a lock.
     [[nodiscard]] bool mayBeLock(const KeyReading& reading) const { return familyOf(reading) != FamilyId::None; }
-    [[nodiscard]] FamilyId familyOf(const KeyReading& reading) const
-    {
-        return m_classifier.examiner().recogniseNew(reading).id;
-    }
+    [[nodiscard]] FamilyId familyOf(const KeyReading& reading) const { return m_classifier.familyOf(reading); }
     /// The family of the locks that had this name, or a name of its form; None if there were none.
     [[nodiscard]] FamilyId familyByName(QByteArrayView key);
     [[nodiscard]] ChangeTriage& triage() { return m_triage; }

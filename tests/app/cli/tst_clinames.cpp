@@ -101,10 +101,10 @@ void CliNamesTest::diagnoseReportsTheMatchesAndTheRest()
     };
     const CliResult script = diagnose("nightly-report --json");
     const QJsonObject report = script.json();
-    QCOMPARE(script.status, 0);
+    QCOMPARE(script.status, 5);
     QCOMPARE(report[u"query"][u"matched_as"].toString(), u"name");
     QCOMPARE(report[u"result"].toString(), u"problem");
-    QVERIFY(report[u"problems"].toArray().isEmpty());
+    QCOMPARE(report[u"problems"], report[u"matched_problems"]);
     QCOMPARE(
         report[u"matched_problems"][0][u"keys"].toArray(), QJsonArray { QStringLiteral("lock:cron:nightlyReport") });
     QVERIFY(report[u"matches"][0][u"held"].toBool());

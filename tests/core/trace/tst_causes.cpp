@@ -622,7 +622,8 @@ void CausesTest::theFirstLineTellsTheTruth()
     QFETCH(const Contention, contention);
     QFETCH(const QString, start);
     const Incident incident { diagnosisWith(contention), {}, {} };
-    const TraceReport trace = traceWith(contention);
+    TraceReport trace = traceWith(contention);
+    trace.coverage = Coverage::complete();
 
     const QString diagnosed = incidentToText(incident, false).section(u'\n', 0, 0);
     const QString traced = traceToText(trace, ProblemReport(), 0, 30).section(u'\n', 0, 0);

@@ -181,7 +181,7 @@ void TestStructureLocks::stringsCostWhatTheyDid()
     options.follow = false;
     fixture.watch(options);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    QCOMPARE(fixture.engine().status().locks, 200U);
+    QCOMPARE(fixture.engine().status().possible, 200U);
     QCOMPARE(callsOf(fixture, "getrange"), 200);
     QCOMPARE(callsOf(fixture, "pttl"), 200);
     QCOMPARE(callsOf(fixture, "type"), 0);

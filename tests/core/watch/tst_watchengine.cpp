@@ -515,7 +515,7 @@ void TestWatchEngine::signalsOnceUntilTaken()
     QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.complete, patience);
     for (int i = 0; i < 100; ++i)
         fixture.run({ "SET", "k" + QByteArray::number(i), "t", "PX", "60000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().locks, 100U, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().possible, 100U, patience);
     QCOMPARE(available.size(), 1);
     QCOMPARE(fixture.engine().takeDelta().changed.size(), size_t(100));
     fixture.run({ "SET", "another", "t", "PX", "60000" });

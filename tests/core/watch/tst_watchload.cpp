@@ -251,20 +251,20 @@ void TestWatchLoad::nobodyIsAskedForWaitersInAListing()
 void TestWatchLoad::fingerprintsTellWhoWasHere()
 {
     WatchFixture fixture;
-    fixture.run({ "HSET", "k", "a", "1" });
+    fixture.run({ "HSET", "lock:k", "a", "1" });
     fixture.watch(structures(), true);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("lock:k"), patience);
     QVERIFY(fixture.engine().status().fingerprints.isEmpty());
-    const float before = fixture.lock("k")->confidence;
+    const float before = fixture.lock("lock:k")->confidence;
     fixture.run({ "SCRIPT", "LOAD", hashAcquireScript });
     fixture.watch(structures(), true);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("lock:k"), patience);
     const QList<FoundFingerprint> found = fixture.engine().status().fingerprints;
     QCOMPARE(found.size(), 1);
     QCOMPARE(found.first().family, structureRegistry().byName("hash"));
     QCOMPARE(found.first().script, QByteArray("acquire"));
     QCOMPARE(found.first().version, QByteArray("hash 1.0"));
-    QVERIFY(fixture.lock("k")->confidence > before);
+    QVERIFY(fixture.lock("lock:k")->confidence > before);
     // A restarted server has forgotten all scripts, and so do we.
     fixture.server().kill();
     VERIFY_RESULT(fixture.server().restart());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/locktext.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
@@ -23,6 +24,7 @@ class PossibleLocksTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aFoldedSectionShowsThemAndAMarkListsOne();
+    void aPatternListsAKeyAsPossible();
     void marksThatCannotBeReadAreSaid();
 
 private:
@@ -88,6 +90,43 @@ void PossibleLocksTest::aFoldedSectionShowsThemAndAMarkListsOne()
     rows->actions().at(1)->trigger(); // Mark as a lock
     QTRY_COMPARE_WITH_TIMEOUT(model->totalCount(), 2, patience);
     QTRY_COMPARE_WITH_TIMEOUT(window.status().possible, 27ULL, patience);
+}
+
+void PossibleLocksTest::aPatternListsAKeyAsPossible()
+{
+    const QTemporaryDir folder;
+    qputenv("XDG_CONFIG_HOME", folder.path().toLocal8Bit());
+    auto server = SandboxServer::start();
+    VERIFY_RESULT(server);
+    BlockingClient client((*server)->socketPath());
+    client.run({ "SET", "shop:lock:stock", "worker-3", "EX", "600" });
+    client.run({ "SET", "seed", "EUR" });
+    client.run({ "RESTORE", "shop:currency", "0", client.run({ "DUMP", "seed" }).text, "IDLETIME", "90000" });
+
+    Settings settings = Settings::inMemory();
+    const auto factory = [&](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+        DeploymentOptions options;
+        options.specs = { choice.spec };
+        options.watch.matches = { "shop:*" };
+        options.auditFile = folder.filePath(QStringLiteral("audit.db"));
+        return LiveDeployment::create(options).transform(
+            [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
+    };
+    TabInShell host(factory, settings, {});
+    DeploymentTab& window = host.window;
+    window.connectTo({ (*server)->spec(), false, {} });
+    LockTableModel* model = window.model();
+    QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete && model->totalCount() == 2, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(window.status().locks, 1ULL, patience);
+
+    const auto isShownAsPossible = [model] {
+        for (int row = 0; row < model->rowCount(); ++row) {
+            if (const LockRecord* lock = model->recordAt(row); lock && lock->token == "EUR")
+                return lockStanding(*lock) == u"possible lock";
+        }
+        return false;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isShownAsPossible(), patience);
 }
 
 } // namespace lockscope

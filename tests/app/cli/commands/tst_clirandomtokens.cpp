@@ -320,7 +320,7 @@ void CliRandomTokensTest::aKnownLockIsNoPermanentClaim()
 
     server.cli.ask({ "FLUSHALL" });
     server.abandon("name:7", "6f1d0b7c-52ae-4c39-8b41-d97e3a05c2f8");
-    const QByteArray unknown = server.diagnosis(u" --match name:*"_s);
+    const QByteArray unknown = server.diagnosis(u" --match name:7"_s);
     QVERIFY2(!unknown.contains("force-release") && unknown.contains("permanent claim"), unknown.constData());
 
     QCOMPARE(server.run(u"families --mark name:7 lock"_s).status, 0);

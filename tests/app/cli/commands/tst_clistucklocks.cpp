@@ -40,7 +40,7 @@ private Q_SLOTS:
     void aNoteIsListedButNeedsPossible();
     void aRecordTellsItsAgeButAuthorizesNothing();
     void anUnprovenAgeIsTheDisplayedOneOrNone();
-    void aPatternSelectsLocksThatLookLikeStoredTokens();
+    void aPatternMakesNoLockOfAStoredToken();
     void aPatternAdmitsWhatItSkips();
     void nothingSeenSaysHowToNameTheLock();
 };
@@ -206,7 +206,7 @@ void CliStuckLocksTest::anUnprovenAgeIsTheDisplayedOneOrNone()
     QCOMPARE(selectedKeys(cli, "--filter held>1h") + selectedKeys(cli, "--filter held<1h"), QStringList());
 }
 
-void CliStuckLocksTest::aPatternSelectsLocksThatLookLikeStoredTokens()
+void CliStuckLocksTest::aPatternMakesNoLockOfAStoredToken()
 {
     CliFixture cli(cliPath());
     for (const char* key : { "2fa:7", "tag:products", "sms:campaign:42", "pwreset:7", "session:7", "apikey:7",
@@ -214,7 +214,9 @@ void CliStuckLocksTest::aPatternSelectsLocksThatLookLikeStoredTokens()
         cli.ask({ "SET", key, "3f2a9c1b-5d4e-4f6a-8b7c-9d0e1f2a3b4c", "EX", "290" });
 
     QCOMPARE(selectedKeys(cli, "--match 2fa:* --match tag:* --match sms:* --match pw* --match session:* --match a*"),
-        QStringList({ u"2fa:7"_s, u"sms:campaign:42"_s, u"tag:products"_s }));
+        QStringList({ u"sms:campaign:42"_s }));
+    QCOMPARE(
+        selectedKeys(cli, "--match 2fa:* --match tag:* --possible"), QStringList({ u"2fa:7"_s, u"tag:products"_s }));
     QCOMPARE(selectedKeys(cli, "--match *"), QStringList());
 }
 

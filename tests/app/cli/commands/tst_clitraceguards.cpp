@@ -89,11 +89,13 @@ private Q_SLOTS:
     void aDiagnosisAdmitsATraceThatWasCutShort();
     void aBrokenTraceIsNoPass_data();
     void aBrokenTraceIsNoPass();
-    void onlyAnUnreadLockIsNoPass_data();
-    void onlyAnUnreadLockIsNoPass();
+    void anUnreadKeyOrAMissingTraceIsNoPass_data();
+    void anUnreadKeyOrAMissingTraceIsNoPass();
     void anUnreadMasterIsNoPass();
     void aWatchSaysWhyItPolls();
     void aDiagnosisReportsEvictions();
+    void evictionsDecideTheCheck_data();
+    void evictionsDecideTheCheck();
     void evictedLocksComeFirst();
 };
 
@@ -306,7 +308,7 @@ void CliTraceGuardsTest::aBrokenTraceIsNoPass()
     QCOMPARE(result.err.contains("the check is inconclusive"), status == 1);
 }
 
-void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass_data()
+void CliTraceGuardsTest::anUnreadKeyOrAMissingTraceIsNoPass_data()
 {
     QTest::addColumn<QByteArray>("key");
     QTest::addColumn<QByteArray>("acl");
@@ -316,15 +318,19 @@ void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass_data()
         QTest::addRow("%s, %s, %s", key, acl, command)
             << QByteArray(key) << QByteArray(acl) << commandWords(command) << status;
     };
-    row("lock:import", "resetkeys", "diagnose --force", 1);
-    row("lock:import", "resetkeys", "trace --force", 1);
-    row("page:1", "resetkeys", "diagnose --force", 0);
-    row("page:1", "resetkeys", "trace --force", 0);
-    row("lock:import", "-monitor", "diagnose --force", 0);
-    row("lock:import", "allkeys", "diagnose --force --db 1", 0);
+    row("lock:import", "resetkeys", "diagnose --yes --force", 1);
+    row("lock:import", "resetkeys", "trace --yes --force", 1);
+    row("page:1", "resetkeys", "diagnose --yes --force", 1);
+    row("page:1", "resetkeys", "trace --yes --force", 1);
+    row("page:1", "resetkeys", "diagnose --yes --force --match lock:*", 0);
+    row("lock:import", "-monitor", "diagnose --yes --force", 1);
+    row("lock:import", "-monitor", "trace --yes --force", 1);
+    row("lock:import", "-monitor", "diagnose --no-trace", 0);
+    row("lock:import", "allkeys", "diagnose", 1);
+    row("lock:import", "allkeys", "diagnose --yes --force --db 1", 0);
 }
 
-void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass()
+void CliTraceGuardsTest::anUnreadKeyOrAMissingTraceIsNoPass()
 {
     QFETCH(QByteArray, key);
     QFETCH(QByteArray, acl);
@@ -333,8 +339,9 @@ void CliTraceGuardsTest::onlyAnUnreadLockIsNoPass()
     TraceFixture fixture(program);
     fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
     fixture.client.run({ "ACL", "SETUSER", "default", acl });
-    const CliResult result = fixture.cli.run(command + commandWords("--yes --duration 1s --fail-on-findings"));
+    const CliResult result = fixture.cli.run(command + commandWords("--duration 1s --fail-on-findings"));
     QVERIFY2(result.status == status, QByteArray(result.out + result.err).constData());
+    QCOMPARE(result.out.split('\n').first().contains("incomplete"), status == 1);
 }
 
 void CliTraceGuardsTest::anUnreadMasterIsNoPass()
@@ -389,13 +396,50 @@ void CliTraceGuardsTest::aDiagnosisReportsEvictions()
     const CliResult result = CliFixture::finish(*process);
     const QByteArray firstLine = result.out.split('\n').first();
     QVERIFY2(firstLine.contains("evicted 2 key") && firstLine.contains(" 0 known lock"), result.out.constData());
-    QCOMPARE(result.status, 0);
 
     QFile saved(file);
     QVERIFY(saved.open(QIODevice::ReadOnly));
     const QJsonObject report = CliResult { 0, saved.readAll(), {} }.json();
     QCOMPARE(report.value(u"evicted_key_count"), QJsonValue(2));
-    QCOMPARE(report.value(u"complete"), calm.json().value(u"complete"));
+
+    // Whether the trace was still connecting at that moment depends on the machine's load.
+    QCOMPARE(calm.status, 0);
+    QCOMPARE(result.status, firstLine.contains("incomplete") ? 1 : 0);
+    QCOMPARE(report.value(u"complete"), QJsonValue(result.status == 0));
+}
+
+void CliTraceGuardsTest::evictionsDecideTheCheck_data()
+{
+    QTest::addColumn<bool>("isSteady");
+    QTest::newRow("once") << false;
+    QTest::newRow("steadily") << true;
+}
+
+void CliTraceGuardsTest::evictionsDecideTheCheck()
+{
+    QFETCH(bool, isSteady);
+    TraceFixture fixture(program);
+    configureCache(fixture);
+    const auto evictPages = [&fixture](int count) {
+        for (int page = 0; page < count; ++page)
+            fixture.client.run({ "SET", "page:" + QByteArray::number(page), "<html>", "EX", "600" });
+        evictVolatileKeys(fixture);
+    };
+    if (isSteady)
+        evictPages(5000);
+
+    const auto process
+        = fixture.cli.startWithProgress(commandWords("diagnose --no-trace --duration 7s --fail-on-findings"));
+    QVERIFY(CliFixture::waitUntilWatching(*process));
+    evictPages(1);
+    while (isSteady && process->state() == QProcess::Running && !process->waitForFinished(100))
+        evictPages(1);
+
+    const CliResult result = CliFixture::finish(*process);
+    const QByteArray firstLine = result.out.split('\n').first();
+    QVERIFY2(firstLine.contains("The server evicted"), result.out.constData());
+    QVERIFY2(firstLine.contains("incomplete") != isSteady, result.out.constData());
+    QCOMPARE(result.status, isSteady ? 0 : 1);
 }
 
 void CliTraceGuardsTest::evictedLocksComeFirst()

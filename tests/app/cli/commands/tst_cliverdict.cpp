@@ -128,7 +128,7 @@ void CliVerdictTest::aPatternBringsNoData()
     m_cli->ask({ "SET", "shop:stock", "worker-3", "PX", "600000" });
     const CliResult result = run(list + QStringList { QStringLiteral("--match"), QStringLiteral("shop:*") });
     QCOMPARE(keysOf(result), QStringList { QStringLiteral("shop:stock") });
-    QCOMPARE(numberOf(result, "possible"), 2);
+    QCOMPARE(numberOf(result, "possible"), 3);
 }
 
 void CliVerdictTest::aMarkedKeyIsWhatItIsSaidToBe()

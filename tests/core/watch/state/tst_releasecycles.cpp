@@ -123,6 +123,7 @@ class ReleaseCyclesTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aKeyThatComesAndGoesIsALock();
+    void aPatternListsAKeyUntilItsUseMakesItALock();
     void laterHoldsAreCounted();
     void namesOfDataNeverQualify_data();
     void namesOfDataNeverQualify();
@@ -290,6 +291,27 @@ void ReleaseCyclesTest::aSingleScanListsTheKeyButDoesNotSelectIt()
         QVERIFY(scan.find(invoices));
         QVERIFY(!isPossible(*scan.find(invoices)));
         QVERIFY(verdictOf(*scan.find(invoices)) != Verdict::Lock);
+    }
+}
+
+void ReleaseCyclesTest::aPatternListsAKeyUntilItsUseMakesItALock()
+{
+    const QByteArray key = "shop:stock";
+    for (const bool isRenewed : { false, true }) {
+        CycleWatch watch({ .explicitMatch = true });
+        watch.write(key, cycleToken(0));
+        QVERIFY(watch.find(key) && isPossible(*watch.find(key)));
+        QCOMPARE(watch.find(key)->token, cycleToken(0));
+
+        if (isRenewed) {
+            for (int i = 0; i < 6; ++i)
+                watch.write(key, cycleToken(0), 10'000);
+            QVERIFY(!isPossible(*watch.find(key)));
+        } else {
+            watch.remove(key);
+            watch.cycle(key, ReleaseCycles::leastCycles);
+            QVERIFY(watch.listsNextHold(key));
+        }
     }
 }
 
