@@ -3109,8 +3109,8 @@
         <translation>未发现问题。</translation>
     </message>
     <message>
-        <source>No problems found so far, but the result is incomplete.</source>
-        <translation>目前未发现问题，但结果不完整。</translation>
+        <source>No problems found so far.</source>
+        <translation>目前未发现问题。</translation>
     </message>
     <message>
         <source>To prevent deadlocks, always acquire locks in the same order.</source>
@@ -3981,8 +3981,8 @@
         <translation>任务可能尚未到执行时间，也可能正在其进程内部等待。如果预期应有锁，请用 --duration 延长观察时间，并检查数据库编号。</translation>
     </message>
     <message>
-        <source>The lock may also be unrecognized, if neither its name nor its value suggests a lock. To name it, use diagnose --key KEY or --match GLOB, or run families --mark KEY lock.</source>
-        <translation>如果键名和值都不像锁，该锁也可能未被识别。要指定该锁，请使用 diagnose --key KEY 或 --match GLOB，或运行 families --mark KEY lock。</translation>
+        <source>The lock may also be unrecognized, if neither its name nor its value suggests a lock. To name it, use diagnose --key KEY, or run families --mark KEY lock.</source>
+        <translation>如果键名和值都不像锁，该锁也可能未被识别。要指定该锁，请使用 diagnose --key KEY，或运行 families --mark KEY lock。</translation>
     </message>
     <message>
         <source>Search</source>
@@ -4833,6 +4833,10 @@
     <message>
         <source>Locks like %1 have no TTL, but are too recent to judge.</source>
         <translation>类似 %1 的锁没有 TTL，但时间太短，尚无法判断。</translation>
+    </message>
+    <message>
+        <source>Earlier problems are listed below.</source>
+        <translation>较早的问题列在下方。</translation>
     </message>
 </context>
 <context>
@@ -8155,8 +8159,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>重新运行密码命令的间隔；off 表示禁用（默认：4m）</translation>
     </message>
     <message>
-        <source>treat only keys that match this pattern as locks; can be specified more than once</source>
-        <translation>仅将匹配此模式的键视为锁；可多次指定</translation>
+        <source>read only the keys that match this pattern; can be specified more than once</source>
+        <translation>仅读取匹配此模式的键；可多次指定</translation>
     </message>
     <message>
         <source>include only locks from this library; can be specified more than once</source>
@@ -10385,8 +10389,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器上没有缩写形式为 %1 的键。如果该锁空闲，请传入完整的键</translation>
     </message>
     <message>
-        <source>exit with code 5 if any finding has warning or critical severity, or else with code 1 if the trace broke off or a master or a lock could not be read</source>
-        <translation>若有警告或严重级别的发现，则以退出码 5 退出；否则，若跟踪中断或无法读取某个主节点或锁，则以退出码 1 退出</translation>
+        <source>exit with code 5 if the report counts a problem, or else with code 1 if the report is incomplete</source>
+        <translation>若报告中计有问题，则以退出码 5 退出；否则，若报告不完整，则以退出码 1 退出</translation>
     </message>
     <message>
         <source>the check is inconclusive: %1</source>
@@ -10455,6 +10459,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 matching (among the filter&apos;s keys: %2)</source>
         <translation>%1 个匹配（在筛选条件指定的键中：%2）</translation>
+    </message>
+    <message>
+        <source>some keys that match the pattern, such as %1, are only possible locks, and raise no alerts. If they are locks, add this declaration to %2:</source>
+        <translation>匹配该模式的部分键（如 %1）只是疑似锁，不会触发告警。如果它们确实是锁，请将以下声明添加到 %2：</translation>
     </message>
 </context>
 <context>
@@ -12083,6 +12091,14 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>服务器在列出期间淘汰了 %n 个键，其中可能有锁</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>the server evicted locks during the diagnosis</source>
+        <translation>服务器在诊断期间淘汰了锁</translation>
+    </message>
+    <message>
+        <source>the server evicted keys only while Lockscope connected; some of them may have been locks</source>
+        <translation>服务器仅在 Lockscope 建立连接时淘汰了键；其中一些可能是锁</translation>
     </message>
 </context>
 <context>
@@ -14157,6 +14173,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>only the value suggests a lock, and the value may be an ID or a secret</source>
         <translation>只有值像锁，而该值可能是 ID 或机密</translation>
+    </message>
+    <message>
+        <source>the key matches your pattern, but nothing else suggests a lock</source>
+        <translation>该键匹配你的模式，但没有其他迹象表明它是锁</translation>
     </message>
 </context>
 <context>
@@ -16268,8 +16288,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器所属环境：production、staging 或 development（默认：$LOCKSCOPE_ENVIRONMENT，或上次使用的设置）。生产环境在启用写入之前为只读。</translation>
     </message>
     <message>
-        <source>Treat only keys that match this pattern as locks. Can be specified more than once.</source>
-        <translation>仅将匹配此模式的键视为锁。可多次指定。</translation>
+        <source>Read only the keys that match this pattern. Can be specified more than once.</source>
+        <translation>仅读取匹配此模式的键。可多次指定。</translation>
     </message>
     <message>
         <source>Change detection method: auto, notifications, tracking or poll (default: the last used setting).</source>
