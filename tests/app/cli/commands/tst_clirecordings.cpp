@@ -519,7 +519,7 @@ void CliRecordingsTest::anExportHasShortKeys()
     const QString again = m_cli->path(QStringLiteral("again.lockrec"));
     QCOMPARE(run(QStringLiteral("history --in %1 --out %2").arg(exported, again)).status, 0);
     for (const QByteArray& typed : { key, shortKey })
-        QVERIFY2(holdsIn(again, ' ' + typed).contains(R"("key":")" + shortKey), typed.constData());
+        QVERIFY2(holdsIn(again, ' ' + typed).contains(QByteArray(R"("key":")" + shortKey)), typed.constData());
 }
 
 void CliRecordingsTest::anExportReplacesNoLinkOrPipe()
