@@ -68,7 +68,7 @@ void CliProductionTest::notificationsNeedArming_data()
 {
     QTest::addColumn<QByteArray>("line");
     for (const char* command : { "watch --json", "record", "record --deployment unmarked",
-             "record --deployment writable", "diagnose --no-trace --duration 10m" })
+             "record --deployment writable", "diagnose --no-trace --duration 4m" })
         QTest::newRow(command) << QByteArray(command);
 }
 
