@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "errors/errortext.h"
 
+#include "base/platform/hostsystem.h"
 #include "base/text/programtext.h"
 #include "base/text/shellword.h"
 #include "errors/diagnosis.h"
@@ -253,11 +254,12 @@ QString hintOfKind(ErrorKind kind)
 QString errorHint(const Error& error)
 {
     if (error.specialCase == ErrorCase::SavedAsReadOnly && !isWindowProgram())
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText",
-                "nothing was sent because the saved connection %1 is read-only, and --arm does not "
-                "override that setting. To allow writes, run: lockscope-cli connections add %2 --writable"))
-            .arg(error.savedConnection, shellWord(error.savedConnection.toUtf8()));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+                              "nothing was sent because the saved connection %1 is read-only, and --arm does not "
+                              "override that setting. To allow writes, run lockscope-cli connections add %2 "
+                              "--writable, or set \"read_only\": false in %3"))
+            .arg(error.savedConnection, shellWord(error.savedConnection.toUtf8()),
+                configFolder() + QStringLiteral("/connections.json"));
     if (error.specialCase == ErrorCase::InProduction)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use a development or staging environment"));
     if (error.specialCase == ErrorCase::PortInUse)
