@@ -35,7 +35,7 @@ lockscope_quick_set(tst_clianswers EXCEPT noViewErasesAVerdict aBlockingKeyIsALo
 lockscope_quick_set(tst_cliaudit EXCEPT filtersNarrow anExportOfAnyLengthTakesLittleMemory productionNeedsArming:...)
 lockscope_quick_set(tst_clibetween EXCEPT withoutScanADiagnosisReadsTheNamedKey:... aListNeedsNoCommandThatOnlyHelps:...
     anActNeedsNoCommandThatOnlyHelps aCommandThatIsNeededIsNamed:... aListIsNotOfTheDataOfTwoMasters whatNeedsNoNameGoesOnWithoutIt
-    withoutMemoryAReleaseCanBeUndone)
+    withoutMemoryAReleaseCanBeUndone aReleaseOfAnotherHoldCanBeUndone)
 lockscope_quick_set(tst_clicauses EXCEPT lostLockNamesTheRefusedRenewal:...)
 lockscope_quick_set(tst_clicompletion EXCEPT keysStayText:...)
 lockscope_quick_set(tst_clicontention EXCEPT traceAndDiagnoseNameTheSlowClient:... aRecordedSlowdownLeadsTheDiagnosis)
@@ -87,6 +87,7 @@ lockscope_quick_set(tst_cliownformats EXCEPT theFamilyDecides:... releaseWakesWa
 lockscope_quick_set(tst_clipasteback EXCEPT locksOfEveryFamily:... historyAndAuditTakeTheirOwnOutput)
 lockscope_quick_set(tst_cliperiod EXCEPT evidenceDoesNotSurviveARestart aPatternKeepsItsAbandonedLocks reportsAFlushErrorsAndGroups
     aKeyListsItsHolds)
+lockscope_quick_set(tst_cliproduction EXCEPT notificationsNeedArming:... aDamagedFileRefusesWrites:...)
 lockscope_quick_set(tst_cliproducts EXCEPT declaredFieldsKeepTheOtherFields:...)
 lockscope_quick_set(tst_cliprogresslog EXCEPT aRecordingSurvivesAKill savedAgesSurviveAKill:...)
 lockscope_quick_set(tst_clirandomtokens EXCEPT aLoneSecretIsNeitherPrintedNorReleased aPossibleLockIsOnlyALead aTraceProvesTheLock
@@ -111,7 +112,7 @@ lockscope_quick_set(tst_clisidekeys EXCEPT aLockInAMigratingSlotIsReleased:... a
     strictKeyChecksChangeNoResult aDeniedKeyIsNotDeclared:... stringsAreReleasedWhereLuaIsDisabled aReleaseThroughTwemproxyCanBeUndone)
 lockscope_quick_set(tst_clissh EXCEPT aClusterIsReachedNodeByNode)
 lockscope_quick_set(tst_clistress EXCEPT aCleanupWithoutReplyIsInTheHistory injectedFaultsPassTheExpectation
-    onlyARunWithoutALimitIsExtended)
+    onlyARunWithoutALimitIsExtended onlyANamedServerGetsLoad)
 lockscope_quick_set(tst_clistresschecks EXCEPT aDefaultRunFailsABrokenLock anExperimentKeepsItsAnswer:...)
 lockscope_quick_set(tst_clistresslike EXCEPT expiringHoldsGetALongerTtlWithoutAWrite longHoldsAreScaledDown oneHoldProposesNothing)
 lockscope_quick_set(tst_clistressprogram EXCEPT onlyMistakesFail:... aDaemonIsEnded)
