@@ -37,7 +37,6 @@ struct Finding {
     QString mend; ///< what to do; empty where there is nothing
     QStringList commands; ///< that mend it, to be typed into redis-cli
     QString source; ///< an address to read on, or empty
-    QString summary {}; ///< one line that stands for a long finding until the reader asks for the rest; may be empty
 
     friend bool operator==(const Finding&, const Finding&) = default;
 };

@@ -75,10 +75,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         evidence->setForegroundRole(QPalette::PlaceholderText);
         texts->addWidget(evidence);
     } else {
-        QWidget* details = buildDetails();
-        if (!finding.summary.isEmpty())
-            texts->addLayout(buildSummary(details));
-        texts->addWidget(details);
+        texts->addWidget(buildDetails());
     }
     if (finding.check == "ttl" && finding.severity == Severity::Warning) {
         auto* actions = new LockActionBar(this);
@@ -107,14 +104,6 @@ QWidget* FindingCard::buildDetails()
         texts->addWidget(buildCommands());
     addText(texts, tr("Learn more"), m_finding.source);
     return details;
-}
-
-QLayout* FindingCard::buildSummary(QWidget* details)
-{
-    auto* more = new QToolButton(this);
-    more->setObjectName(QStringLiteral("findingDetails"));
-    setUpFold(more, tr("Details"), details);
-    return addParts(new QHBoxLayout, { { textLabel(m_finding.summary), 1 }, more });
 }
 
 QWidget* FindingCard::buildTitle(bool showNodes)

@@ -38,7 +38,6 @@ private:
     void addText(QVBoxLayout* layout, const QString& heading, const QString& text);
     [[nodiscard]] QWidget* buildTitle(bool showNodes);
     [[nodiscard]] QWidget* buildDetails();
-    [[nodiscard]] QLayout* buildSummary(QWidget* details);
     [[nodiscard]] QWidget* buildCommands();
     void updateIcon();
 

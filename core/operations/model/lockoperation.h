@@ -224,7 +224,7 @@ struct ForceReleaseTarget {
     bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
     QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
     QByteArrayList tokenParts {}; ///< holdPartsOf() the token: a value with these parts is the same hold
-    bool mayBeData = false; ///< Release: refused if the value is too large to save, even with `evenIfLost`
+    bool mayBeData = false; ///< Release, TakeOver: refused unless the value is saved, even with `evenIfLost`
 
     /// Whether `token` is the expected one, or a renewal of it.
     [[nodiscard]] bool expects(const QByteArray& token) const;

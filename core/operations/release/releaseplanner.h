@@ -93,7 +93,7 @@ public:
     [[nodiscard]] ReleaseForecast forecast(const ReleaseCandidate& candidate) const;
     /// Why the caution applies, translated; empty if it does not, or if the lock would not be sent.
     [[nodiscard]] QString cautionFor(const ReleaseCandidate& candidate, ReleaseCaution caution) const;
-    /// Whether a release would delete a key that may be data, and that is known to be too large to save.
+    /// Whether the action would remove a value that may be data, and that is known to have no undo.
     [[nodiscard]] bool losesData(const ReleaseCandidate& candidate) const;
     /// At least one, whether or not the lock would be sent.
     [[nodiscard]] QList<ForceReleaseTarget> targetsOf(const ReleaseCandidate& candidate) const;
