@@ -876,20 +876,6 @@
 <context>
     <name>lockscope::Doctor</name>
     <message numerus="yes">
-        <source>%Ln vulnerabilities. Upgrade to a newer branch.</source>
-        <translation>
-            <numerusform>%Ln vulnerability. Upgrade to a newer branch.</numerusform>
-            <numerusform>%Ln vulnerabilities. Upgrade to a newer branch.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln vulnerabilities. Upgrade to %1 or later.</source>
-        <translation>
-            <numerusform>%Ln vulnerability. Upgrade to %1 or later.</numerusform>
-            <numerusform>%Ln vulnerabilities. Upgrade to %1 or later.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>, %1 clients disconnected since startup</source>
         <translation>
             <numerusform>, %1 client disconnected since startup</numerusform>

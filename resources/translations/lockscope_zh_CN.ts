@@ -8139,14 +8139,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未恢复：锁在释放后已被再次获取</translation>
     </message>
     <message>
-        <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only. Remove the option, or change the connection&apos;s read_only setting</source>
-        <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或更改该连接的 read_only 设置</translation>
-    </message>
-    <message>
-        <source>--enable-notifications changes the server&apos;s configuration, which is not allowed on a production connection. Remove the option, or set notify-keyspace-events on the server</source>
-        <translation>--enable-notifications 会更改服务器配置，生产连接不允许这样做。请去掉该选项，或在服务器上设置 notify-keyspace-events</translation>
-    </message>
-    <message>
         <source>server URI (default: $LOCKSCOPE_URI); for Redlock, specify once per master</source>
         <translation>服务器 URI（默认：$LOCKSCOPE_URI）；使用 Redlock 时，每个主节点指定一次</translation>
     </message>
@@ -8535,16 +8527,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>--unproven-age 需要 --filter</translation>
     </message>
     <message>
-        <source>--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s</source>
-        <translation>--ttl %1 表示 %1 毫秒，因此锁几乎会立即过期。如需以秒为单位，请使用 --ttl %1s</translation>
-    </message>
-    <message>
         <source>the key, token or holder contains the text</source>
         <translation>键、令牌或持有者包含该文本</translation>
-    </message>
-    <message>
-        <source>the token or holder contains the text</source>
-        <translation>令牌或持有者包含该文本</translation>
     </message>
     <message>
         <source>the key matches this text exactly (case-sensitive)</source>
@@ -8693,10 +8677,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>a pattern must match the whole key. To match part of a key, use &apos;*%1*&apos;</source>
         <translation>模式必须匹配整个键。要匹配键的一部分，请使用 &apos;*%1*&apos;</translation>
-    </message>
-    <message>
-        <source>the token or holder matches this text exactly (case-insensitive)</source>
-        <translation>令牌或持有者与该文本完全一致，不区分大小写</translation>
     </message>
     <message>
         <source>client certificate; use --key to specify its private key</source>
@@ -9533,14 +9513,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>；</translation>
     </message>
     <message>
-        <source>production connections are saved as read-only. To allow releases with --arm, remove the connection and add it again with --writable</source>
-        <translation>生产连接会保存为只读。要允许通过 --arm 释放锁，请删除该连接，再使用 --writable 重新添加</translation>
-    </message>
-    <message>
-        <source>save a production connection as writable; each write still requires --arm</source>
-        <translation>将生产连接保存为可写；每次写入仍需要 --arm</translation>
-    </message>
-    <message>
         <source>--writable requires &apos;connections add&apos;, and cannot be used together with --read-only</source>
         <translation>--writable 只能用于“connections add”，且不能与 --read-only 同时使用</translation>
     </message>
@@ -10369,10 +10341,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>可用内存已恢复充足，Lockscope 不再为保护内存而轮询</translation>
     </message>
     <message>
-        <source>this server is saved as the production connection &apos;%1&apos;, but %2 needs --arm only with --connection or --environment production</source>
-        <translation>此服务器已保存为生产连接“%1”，但 %2 仅在使用 --connection 或 --environment production 时才需要 --arm</translation>
-    </message>
-    <message>
         <source>this server is saved as the production connection &apos;%1&apos;</source>
         <translation>此服务器已保存为生产连接“%1”</translation>
     </message>
@@ -10455,6 +10423,62 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 matching (among the filter&apos;s keys: %2)</source>
         <translation>%1 个匹配（在筛选条件指定的键中：%2）</translation>
+    </message>
+    <message>
+        <source>the connection with this name has another address: %1. Omit the address to make that connection writable, or choose another name</source>
+        <translation>同名连接的地址不同：%1。省略地址即可将该连接设为可写，或另选一个名称</translation>
+    </message>
+    <message>
+        <source>a connection with this name already exists with other settings. Pass only --writable to make it writable, or remove it first</source>
+        <translation>已存在同名连接，但其设置不同。只传入 --writable 即可将其设为可写，或先删除该连接</translation>
+    </message>
+    <message>
+        <source>no connection has this name. To add one, pass its address with --uri</source>
+        <translation>没有此名称的连接。如需添加，请用 --uri 传入其地址</translation>
+    </message>
+    <message>
+        <source>connection %1 is now writable</source>
+        <translation>连接 %1 现已可写</translation>
+    </message>
+    <message>
+        <source>production connections are saved as read-only. To allow releases with --arm, repeat this command with --writable</source>
+        <translation>生产连接会保存为只读。要允许通过 --arm 释放锁，请加上 --writable 再次运行此命令</translation>
+    </message>
+    <message>
+        <source>save a connection as writable, or make a saved one writable; each write to production still requires --arm</source>
+        <translation>将连接保存为可写，或将已保存的连接设为可写；每次写入生产环境仍需要 --arm</translation>
+    </message>
+    <message>
+        <source>the test runs on a sandbox. To send the load to your own server, name it with --uri or --connection; $LOCKSCOPE_URI is not used</source>
+        <translation>测试在沙箱中运行。如需将负载发送到您自己的服务器，请用 --uri 或 --connection 指定；不会使用 $LOCKSCOPE_URI</translation>
+    </message>
+    <message>
+        <source>%1 is held in database %2, but no database was specified. Add --db %2 to wait for that lock, or --db %3 to ignore it</source>
+        <translation>%1 在数据库 %2 中被持有，但未指定数据库。加上 --db %2 可等待该锁，加上 --db %3 可忽略该锁</translation>
+    </message>
+    <message>
+        <source>the token or holder contains the text (in force-release, as whole words)</source>
+        <translation>令牌或持有者包含该文本（在 force-release 中须为完整单词）</translation>
+    </message>
+    <message>
+        <source>the token, holder, host or process is exactly this text (case-insensitive)</source>
+        <translation>令牌、持有者、主机或进程与该文本完全一致，不区分大小写</translation>
+    </message>
+    <message>
+        <source>%1. Lockscope cannot tell whether this server is saved as production, so it refuses writes. Fix the file, or add --environment production, staging or development</source>
+        <translation>%1。Lockscope 无法判断此服务器是否已保存为生产环境，因此拒绝写入。请修复该文件，或加上 --environment production、staging 或 development</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, which requires --arm in production. Add --arm, or remove the option</source>
+        <translation>--enable-notifications 会更改服务器配置，在生产环境中需要 --arm。请加上 --arm，或去掉该选项</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only. Remove the option, or run connections add NAME --writable</source>
+        <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或运行 connections add NAME --writable</translation>
+    </message>
+    <message>
+        <source>allow --enable-notifications to change the configuration of a production server</source>
+        <translation>允许 --enable-notifications 更改生产服务器的配置</translation>
     </message>
 </context>
 <context>
@@ -13134,70 +13158,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请将锁组件配置为获取锁时设置 TTL。要为卡住的锁添加 TTL，请使用 force-release 的 add-ttl 操作。</translation>
     </message>
     <message>
-        <source>Known vulnerabilities</source>
-        <translation>已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>%1: Lockscope has no vulnerability list for this server</source>
-        <translation>%1：Lockscope 没有适用于此服务器的漏洞列表</translation>
-    </message>
-    <message>
-        <source>Check the vendor&apos;s security advisories.</source>
-        <translation>请查看厂商的安全公告。</translation>
-    </message>
-    <message>
-        <source>No known vulnerability affects this version</source>
-        <translation>没有影响此版本的已知漏洞</translation>
-    </message>
-    <message>
-        <source>This version has known vulnerabilities</source>
-        <translation>此版本有已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.</source>
-        <translation>%1。锁组件通过脚本释放锁，因此无法通过禁用 EVAL 来规避。</translation>
-    </message>
-    <message>
-        <source>a Lua script could execute arbitrary code on the server</source>
-        <translation>Lua 脚本可能在服务器上执行任意代码</translation>
-    </message>
-    <message>
-        <source>an unauthenticated client could exhaust the server&apos;s memory</source>
-        <translation>未经认证的客户端可能耗尽服务器内存</translation>
-    </message>
-    <message>
-        <source>a user could execute arbitrary code on the server</source>
-        <translation>用户可能在服务器上执行任意代码</translation>
-    </message>
-    <message>
-        <source>any client that can reach the server could prevent others from connecting</source>
-        <translation>任何能访问服务器的客户端都可能阻止其他客户端连接</translation>
-    </message>
-    <message>
-        <source>a Lua script could run as another user</source>
-        <translation>Lua 脚本可能以其他用户的身份运行</translation>
-    </message>
-    <message>
-        <source>a Lua script could read out-of-bounds memory or crash the server</source>
-        <translation>Lua 脚本可能越界读取内存或导致服务器崩溃</translation>
-    </message>
-    <message>
-        <source>an unauthenticated client could crash the server</source>
-        <translation>未经认证的客户端可能导致服务器崩溃</translation>
-    </message>
-    <message>
-        <source>a user could read and modify other users&apos; data</source>
-        <translation>用户可能读取和修改其他用户的数据</translation>
-    </message>
-    <message>
-        <source>a crafted database file could execute arbitrary code on the server</source>
-        <translation>恶意构造的数据库文件可能导致在服务器上执行任意代码</translation>
-    </message>
-    <message>
-        <source>a user could crash the server</source>
-        <translation>用户可能使服务器崩溃</translation>
-    </message>
-    <message>
         <source>TTLs keep counting down while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
         <translation>服务器停顿期间 TTL 仍在倒计时。续期请求会被延迟，导致锁在使用过程中过期。</translation>
     </message>
@@ -13330,30 +13290,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>Sentinel 的时钟发生了跳变，或其进程停顿了两秒。30 秒后它会自动退出 TILT 模式。如果再次发生，请排查原因。</translation>
     </message>
     <message>
-        <source>Search for these IDs in the release notes for this branch, or in your package&apos;s changelog.</source>
-        <translation>请在此分支的发行说明或软件包的变更日志中搜索这些编号。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln vulnerabilities. Upgrade to a newer branch.</source>
-        <translation>
-            <numerusform>%Ln 个漏洞。请升级到更新的分支。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln vulnerabilities. Upgrade to %1 or later.</source>
-        <translation>
-            <numerusform>%Ln 个漏洞。请升级到 %1 或更高版本。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>a Lua script could send forged replies to other users who share the same connection</source>
-        <translation>Lua 脚本可能向共用同一连接的其他用户发送伪造的响应</translation>
-    </message>
-    <message>
-        <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
-        <translation>如果启用了 TLS，任何能访问服务器的客户端都可能在服务器上执行任意代码</translation>
-    </message>
-    <message>
         <source>Authentication for the default user</source>
         <translation>默认用户的身份验证</translation>
     </message>
@@ -13392,10 +13328,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>All detected locks have a TTL</source>
         <translation>检测到的所有锁都有 TTL</translation>
-    </message>
-    <message>
-        <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>此版本分支的所有版本均未修复这些漏洞。请升级到更新的分支。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
     </message>
     <message>
         <source>Slow commands were found in the slow log</source>
@@ -13554,10 +13486,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果持有者崩溃，没有 TTL 的锁将永远不会释放，并阻塞所有等待者。</translation>
     </message>
     <message>
-        <source>Upgrade to %1 or a later release in this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>请升级到 %1 或此分支的更高版本。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
-    </message>
-    <message>
         <source>the reply is larger than %1 kB</source>
         <translation>响应超过 %1 kB</translation>
     </message>
@@ -13610,10 +13538,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>%1 (vulnerability list as of %2)</source>
-        <translation>%1（漏洞清单截至 %2）</translation>
-    </message>
-    <message>
         <source>notify-keyspace-events &quot;%1&quot; lacks the flags %2</source>
         <translation>notify-keyspace-events &quot;%1&quot; 缺少标志 %2</translation>
     </message>
@@ -13652,10 +13576,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>A mistake or a stolen password could wipe out every lock.</source>
         <translation>一旦误操作或密码泄露，所有锁都可能被删除。</translation>
-    </message>
-    <message>
-        <source>Lockscope cannot tell whether this release branch includes fixes for %1</source>
-        <translation>Lockscope 无法确定此版本分支是否已修复 %1</translation>
     </message>
     <message>
         <source>this permission cannot be checked in advance: ACL DRYRUN is not available (%1)</source>
@@ -14623,10 +14543,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>命令可能已经执行，因此未重试；请先检查锁的状态再继续</translation>
     </message>
     <message>
-        <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in %2</source>
-        <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 %2 中设置 &quot;read_only&quot;: false</translation>
-    </message>
-    <message>
         <source>check your kubectl login and the names of the target and the Secret; docs/reference/kubernetes.md lists the required permissions</source>
         <translation>请检查 kubectl 的登录状态以及目标和 Secret 的名称；docs/reference/kubernetes.md 列出了所需的权限</translation>
     </message>
@@ -14659,6 +14575,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>等待期间锁至少易手 %n 次，但其他客户端更快；请重试，或停止正在等待该锁的客户端</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, run lockscope-cli connections add %2 --writable, or set &quot;read_only&quot;: false in %3</source>
+        <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请运行 lockscope-cli connections add %2 --writable，或在 %3 中设置 &quot;read_only&quot;: false</translation>
     </message>
 </context>
 <context>
@@ -15822,10 +15742,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Copy the commands for use in redis-cli</source>
         <translation>复制命令以在 redis-cli 中使用</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>详情</translation>
     </message>
     <message>
         <source>Copy the commands for this finding: %1</source>
@@ -22858,6 +22774,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Skipped, because only a random value and a TTL suggest a lock: %1</source>
         <translation>已跳过，因为只有随机值和 TTL 表明它是锁：%1</translation>
     </message>
+    <message>
+        <source>the filter selects the locks of %1 hosts: %2</source>
+        <translation>该筛选条件选中了 %1 台主机的锁：%2</translation>
+    </message>
+    <message>
+        <source>%1. With --yes, name the host exactly, as in %2. To select several hosts, use := with a *</source>
+        <translation>%1。使用 --yes 时，请准确指定主机，例如 %2。如需选择多台主机，请使用带 * 的 :=</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseTrace</name>
@@ -23051,20 +22975,28 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法确定释放操作是否已从恢复将写入的每个主节点上移除该锁。恢复可能使该锁获得原本没有的法定多数。</translation>
     </message>
     <message>
-        <source>the key is not recognized as a lock, and its value is too large to save for an undo. To release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or mark it first with families --mark KEY lock</source>
-        <translation>该键未被识别为锁，且其值过大，无法保存以供撤销。如仍要释放，请在终端中传入其 KEY（不带 --yes）并输入确认内容，或先用 families --mark KEY lock 标记该键</translation>
-    </message>
-    <message>
-        <source>the key is not recognized as a lock, and its value is too large to save for an undo. To release it anyway, select only this key and type the confirmation, or mark it as a lock</source>
-        <translation>该键未被识别为锁，且其值过大，无法保存以供撤销。如仍要释放，请只选择该键并输入确认内容，或将其标记为锁</translation>
-    </message>
-    <message>
         <source>To restore the lock anyway, run restore %1 in a terminal, without --yes and --batch, and type the confirmation.</source>
         <translation>如仍要恢复该锁，请在终端中运行 restore %1（不带 --yes 和 --batch），并输入确认内容。</translation>
     </message>
     <message>
         <source>To restore the lock anyway, select entry %1 in the audit log, and type the confirmation.</source>
         <translation>如仍要恢复该锁，请在审计日志中选择条目 %1，并输入确认内容。</translation>
+    </message>
+    <message>
+        <source>its value is too large to save for an undo</source>
+        <translation>其值过大，无法保存以供撤销</translation>
+    </message>
+    <message>
+        <source>its value cannot be read for an undo (for example, because DUMP is not permitted)</source>
+        <translation>无法读取其值以供撤销（例如没有 DUMP 权限）</translation>
+    </message>
+    <message>
+        <source>the key is not recognized as a lock, and %1. To release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or mark it first with families --mark KEY lock</source>
+        <translation>该键未被识别为锁，且%1。如仍要释放，请在终端中传入其 KEY（不带 --yes）并输入确认内容，或先用 families --mark KEY lock 标记该键</translation>
+    </message>
+    <message>
+        <source>the key is not recognized as a lock, and %1. To release it anyway, select only this key and type the confirmation, or mark it as a lock</source>
+        <translation>该键未被识别为锁，且%1。如仍要释放，请只选择该键并输入确认内容，或将其标记为锁</translation>
     </message>
 </context>
 <context>
