@@ -558,8 +558,13 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
 
     const Selection selection = weighSelection(look, isLock || isByScript);
     const bool isRecognised = isLock || isByScript || selection != Selection::None;
+    const Verdict byItself = look.match.own;
     if (!weighBehaviour(look, weighUse(look, isRecognised, selection == Selection::Listed)))
         return admitByValue(look);
+
+    // A release by pattern selects from a single scan, and a token shared with a lock is too little for that.
+    if (selection == Selection::Listed && !m_options.observesRenewals)
+        look.match.own = byItself;
 
     look.match.isMarked = isMarkedLock;
     return admit(look, selection == Selection::Listed);
