@@ -11721,6 +11721,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法获取此连接的密码。</translation>
     </message>
     <message>
+        <source>This tab is read-only, because the saved connections could not be read, and this server may be production. Fix the file, or choose an environment, and connect in a new tab.</source>
+        <translation>此标签页为只读，因为无法读取已保存的连接，而此服务器可能是生产环境。请修复该文件或选择一个环境，然后在新标签页中连接。</translation>
+    </message>
+    <message>
         <source>The list of marked keys could not be read, so your marks are not applied.</source>
         <translation>无法读取已标记键的列表，因此您的标记未生效。</translation>
     </message>

@@ -11,6 +11,7 @@
 #include "connections/masterlookup.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
+#include "connections/unreadproduction.h"
 #include "deployment/followedaddress.h"
 #include "errors/diagnosis.h"
 #include "memory/markfile.h"
@@ -54,6 +55,11 @@ bool keepsOwnEnvironment(const ConnectionChoice& choice)
     return !choice.savedName.isEmpty() && choice.environment != Environment::Unspecified;
 }
 
+Status checkEnvironmentIsKnown(const ConnectionChoice& choice, const Result<SavedConnections>& book)
+{
+    return choice.environment == Environment::Unspecified ? checkProductionIsKnown(choice.masters(), book) : Status();
+}
+
 } // namespace
 
 Connector::Connector(DeploymentFactory factory, Settings& settings, Session& session, HeldLocks& held,
@@ -89,6 +95,13 @@ void Connector::connectTo(const ConnectionChoice& choice)
     if (const auto marks = MarkFile().load(); !marks)
         m_notice.showMessage(Tone::Warning,
             tr("The list of marked keys could not be read, so your marks are not applied."), marks.error().detail);
+    if (const Status known = checkEnvironmentIsKnown(m_choice, m_options.book.load()); !known) {
+        m_choice.readOnly = true;
+        m_notice.showMessage(Tone::Warning,
+            tr("This tab is read-only, because the saved connections could not be read, and this server may be "
+               "production. Fix the file, or choose an environment, and connect in a new tab."),
+            known.error().detail);
+    }
     m_preparation.reset();
     Q_EMIT aboutToConnect();
     if (needsKubePreparation(m_choice.masters()))
