@@ -670,7 +670,6 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.unreadQueues = m_jobQueues.unreadQueues();
     status.partlyReadQueues = m_jobQueues.partlyReadQueues();
     status.unreadable = m_tracker.unreadable().count();
-    status.hasUnreadableLock = m_tracker.hasUnreadableLock();
     status.unreadableKeys = m_tracker.unreadable().names();
     status.sampledOut = m_passes.sampledOut();
     status.refusal = m_tracker.refusal();

@@ -127,7 +127,6 @@ void Coverage::add(const BlindSpot& spot)
         return m_spots.append(spot);
 
     known->couldChangeAnswer = known->couldChangeAnswer || spot.couldChangeAnswer;
-    known->hidesLock = known->hidesLock || spot.hidesLock;
 }
 
 void Coverage::merge(const Coverage& other)
@@ -176,7 +175,7 @@ Coverage coverageOf(const WatchStatus& status)
     if ((!status.completeness.complete || status.gapOpen) && coverage.isComplete())
         coverage.add(unfinishedScanSpot(status));
     if (status.unreadable > 0)
-        coverage.add(unreadableKeysSpot(status.unreadable, status.hasUnreadableLock));
+        coverage.add(unreadableKeysSpot(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
         coverage.add({ BlindSpot::Kind::DatabasesLeftOut,
             QCoreApplication::translate("lockscope::Coverage", "%n non-empty databases were not scanned", nullptr,
@@ -246,12 +245,12 @@ BlindSpot droppedChangesSpot()
         false };
 }
 
-BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock)
+BlindSpot unreadableKeysSpot(quint64 keys)
 {
     return { BlindSpot::Kind::UnreadableKeys,
         QCoreApplication::translate(
             "lockscope::Coverage", "%n keys could not be read; some of them may be locks", nullptr, pluralCount(keys)),
-        true, hidesLock };
+        true };
 }
 
 BlindSpot unreachableNodeSpot(const QString& node)

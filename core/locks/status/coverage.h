@@ -44,7 +44,6 @@ struct BlindSpot {
     /// False for a limit that is only disclosed, such as sampled cache keys. If true, the result is incomplete, and
     /// the message is printed even with `--quiet`.
     bool couldChangeAnswer = true;
-    bool hidesLock = false; ///< UnreadableKeys: one of the keys counts as a lock; not stored
 
     friend bool operator==(const BlindSpot&, const BlindSpot&) = default;
 };
@@ -99,7 +98,7 @@ void addJobQueueSpots(Coverage& coverage, const WatchStatus& status);
 
 /// Blind spots that several results share. `keys` is a count above 0.
 [[nodiscard]] BlindSpot sampledKeysSpot(quint64 keys);
-[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys, bool hidesLock = false);
+[[nodiscard]] BlindSpot unreadableKeysSpot(quint64 keys);
 [[nodiscard]] BlindSpot droppedChangesSpot();
 [[nodiscard]] BlindSpot unreachableNodeSpot(const QString& node);
 

@@ -129,7 +129,6 @@ struct ServerStatus {
     Completeness completeness;
     ScanSource scan; ///< of several servers the one that is worst off
     quint64 unreadable = 0; ///< keys whose value or lease this user may not read
-    bool hasUnreadableLock = false; ///< one of them is named, marked or declared as a lock, or was listed as one
     quint64 sampledOut = 0; ///< keys that were not read because a sample of their group held no lock
     bool gapOpen = false;
     qint64 gapSinceMs = 0; ///< wall clock

@@ -824,7 +824,7 @@ Coverage NodeTrace::coverage() const
         return entry.second.isUnreadable && (entry.second.isPinned || entry.second.isLock());
     });
     if (unreadable > 0)
-        coverage.add(unreadableKeysSpot(quint64(unreadable), true));
+        coverage.add(unreadableKeysSpot(quint64(unreadable)));
     return coverage;
 }
 

@@ -336,7 +336,7 @@ bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hin
     }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
-    m_unreadable.note(reading, hints, [&] { return slot || isLockByName(reading.sample.key); });
+    m_unreadable.note(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
         m_classifier.countPossible(reading.sample.key, Verdict::None);
         if (reading.outcome == KeyReading::Outcome::OtherType)

@@ -96,7 +96,6 @@ public:
     [[nodiscard]] const KeyCounter& nonLocks() const { return m_classifier.nonLocks(); }
     [[nodiscard]] QList<PossibleLock> possibleSample() const { return m_classifier.possibleSample(); }
     [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable.keys(); }
-    [[nodiscard]] bool hasUnreadableLock() const { return m_unreadable.hasLock(); }
     /// Why the first of them was not, in the server's words to the last pass that met one.
     [[nodiscard]] const std::optional<Error>& refusal() const { return m_unreadable.refusal(); }
     /// Keys that are judged by the others of their form: to be read once the pass has come upon all.

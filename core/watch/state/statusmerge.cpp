@@ -130,7 +130,6 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
     total.unreadQueues.add(part.unreadQueues);
     total.partlyReadQueues.add(part.partlyReadQueues);
     total.unreadable += part.unreadable;
-    total.hasUnreadableLock = total.hasUnreadableLock || part.hasUnreadableLock;
     total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;
     total.unreadableKeys = (total.unreadableKeys + part.unreadableKeys).mid(0, KeyCounter::mostNames);

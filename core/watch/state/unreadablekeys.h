@@ -4,9 +4,8 @@
 #include "watch/scanning/keycounter.h"
 #include "watch/scanning/keyreading.h"
 
-#include <QSet>
-
-#include <algorithm>
+#include <optional>
+#include <utility>
 
 namespace lockscope {
 
@@ -18,8 +17,8 @@ public:
         m_keys.beginPass();
         m_isRefusalOld = true;
     }
-    /// Call for every reading of a value. `isLock()` says whether the key counts as a lock without its value.
-    template <typename IsLock> void note(const KeyReading& reading, const ChangeHints& hints, const IsLock& isLock)
+    /// Call for every reading of a value.
+    void note(const KeyReading& reading, const ChangeHints& hints)
     {
         const bool isRefused = reading.error->kind == ErrorKind::Permission
             && (reading.outcome == KeyReading::Outcome::Hidden || !reading.hasValue);
@@ -30,21 +29,9 @@ public:
         if (std::exchange(m_isRefusalOld, false))
             m_refusal = *reading.error;
         m_keys.note(reading.sample.key);
-        if (isLock())
-            m_locks.insert(reading.sample.key);
     }
-    void endPass()
-    {
-        m_keys.endPass();
-        m_locks.removeIf([this](const QByteArray& key) { return !m_keys.contains(key); });
-    }
+    void endPass() { m_keys.endPass(); }
 
-    /// Whether one of keys() counts as a lock.
-    [[nodiscard]] bool hasLock() const
-    {
-        return std::any_of(
-            m_locks.cbegin(), m_locks.cend(), [this](const QByteArray& key) { return m_keys.contains(key); });
-    }
     [[nodiscard]] KeyCounter& keys() { return m_keys; }
     [[nodiscard]] const KeyCounter& keys() const { return m_keys; }
     /// The first refusal of the last scan that met one.
@@ -52,7 +39,6 @@ public:
 
 private:
     KeyCounter m_keys;
-    QSet<QByteArray> m_locks; // until the scan ends, also some that m_keys has forgotten
     std::optional<Error> m_refusal;
     bool m_isRefusalOld = true; // from an earlier scan
 };

@@ -20,6 +20,7 @@
 #include "ui/windowfixture.h"
 
 #include <QComboBox>
+#include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -45,6 +46,7 @@ private Q_SLOTS:
     void aSavedConnectionKeepsWhatIsRemembered();
     void savingAsProductionProtectsOpenTabs();
     void aPastedSavedAddressIsProduction();
+    void unreadableConnectionsMakeATabReadOnly();
     void aLinkCarriesProduction();
     void aSavedConnectionOpensAsTheCommandLineSays();
     void aForceReleaseIsPutBackFromTheNotice();
@@ -254,6 +256,18 @@ void ProductionTest::aPastedSavedAddressIsProduction()
     QVERIFY(fixture.host.book.update([&saved](SavedConnections& book) { book.put(saved); }));
     fixture.connectWindow();
     QCOMPARE(fixture.lastChoice.environment, Environment::Production);
+}
+
+void ProductionTest::unreadableConnectionsMakeATabReadOnly()
+{
+    WindowFixture fixture({}, false);
+    QFile file(fixture.host.book.path());
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(R"({"version": 1, "connections": [)") > 0);
+    file.close();
+    fixture.connectWindow();
+    QVERIFY(fixture.lastChoice.readOnly);
+    const auto explains = [](const MessageStrip* strip) { return strip->text().contains(u"may be production"); };
+    QVERIFY(std::ranges::any_of(fixture.window.findChildren<MessageStrip*>(), explains));
 }
 
 void ProductionTest::aLinkCarriesProduction()
