@@ -28,19 +28,13 @@ constexpr size_t mostTraceSeeds = 2000;
 Coverage seedCoverageOf(const WatchStatus& status, bool isScanContinuing)
 {
     using Kind = BlindSpot::Kind;
-    const auto refusesScan = [](const ServerStatus& server) {
-        return server.error && isRefusal(*server.error) && !server.completeness.complete;
-    };
-    const bool isRefused = refusesScan(status) || std::ranges::any_of(status.nodes, refusesScan);
-
     Coverage coverage = Coverage::complete();
     for (const QList<BlindSpot> spots = coverageOf(status).blindSpots(); const BlindSpot& spot : spots) {
         const bool isUnfinished
             = spot.kind == Kind::ScanUnfinished || spot.kind == Kind::Gap || spot.kind == Kind::UnreachableNode;
         if (isUnfinished && !isScanContinuing) {
             coverage.add({ Kind::ScanUnfinished,
-                TraceServiceText::tr("the scan did not finish, so idle locks may be missing from the report"), true,
-                isRefused });
+                TraceServiceText::tr("the scan did not finish, so idle locks may be missing from the report") });
         } else if (!isUnfinished && spot.kind != Kind::Replica) {
             coverage.add(spot);
         }
