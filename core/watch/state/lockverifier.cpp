@@ -32,6 +32,23 @@ bool isImprecise(const LockStore::Slot& slot)
     return std::chrono::microseconds(slot.uncertaintyUs) > preciseDeadline;
 }
 
+/// Empty if the age says nothing about the length of the hold. A scan can find a lock just before its acquisition is
+/// announced, and that announcement must not pass for the end of a short hold.
+std::optional<Milliseconds> tellingAgeOf(const LockRecord& record, SteadyTime now)
+{
+    const Milliseconds age = record.surelyHeldFor(now);
+    const bool isTelling = record.heldBound(now) == HeldBound::Exact || age >= ReadBatching::shortestBatchedHold;
+    return isTelling ? std::optional(age) : std::nullopt;
+}
+
+/// Whether the reading shows just the start or the end of a long hold that has been announced. No further announcement
+/// can then be on its way. `slot` is the lock as it was known before, or null.
+bool showsOnlyAnnouncedChange(const KeyReading& reading, const ChangeHints& hints, const LockStore::Slot* slot)
+{
+    const bool isEnd = slot && reading.outcome == KeyReading::Outcome::Missing && slot->record().renewals == 0;
+    return hints.byEvent && (!slot || isEnd);
+}
+
 /// The name of the lock whose release has written this key, as Redisson does. Empty for other keys.
 QByteArrayView lockOfUnlockLatch(QByteArrayView key)
 {
@@ -158,7 +175,7 @@ void LockVerifier::learnBatching(const KeyEvent& event, bool hasLockName)
         if (mayBeEnd && m_queue.hasUnreadChange(event.key))
             age = 0ms;
         else if (mayBeEnd && slot)
-            age = slot->record().surelyHeldFor(now);
+            age = tellingAgeOf(slot->record(), now);
         m_batching.noteChange(event.key, age, now);
     }
 }
@@ -435,7 +452,9 @@ void LockVerifier::verifyMoved(const QByteArray& key, const ChangeHints& hints, 
 void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& hints)
 {
     m_knownLocks.noteReading(reading.receivedAt);
-    m_pauses.noteReply();
+    if (m_batching.isBusy(reading.receivedAt)
+        && !showsOnlyAnnouncedChange(reading, hints, m_tracker.find(reading.sample.key)))
+        m_pauses.noteReply();
     if (reading.outcome == KeyReading::Outcome::Failed) {
         const bool linkLost
             = reading.error->kind == ErrorKind::ConnectionLost || reading.error->kind == ErrorKind::Cancelled;
