@@ -86,7 +86,9 @@ void SubscriberTest::aPauseLeavesMessagesUnread_data()
 void SubscriberTest::aPauseLeavesMessagesUnread()
 {
     QFETCH(bool, isTcp);
-    const Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start({ .tcp = true });
+    SandboxServer::Options options;
+    options.tcp = true;
+    const Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start(options);
     VERIFY_RESULT(server);
     const ConnectionSpec spec = isTcp ? (*server)->tcpSpec() : (*server)->spec();
     int paused = 0;

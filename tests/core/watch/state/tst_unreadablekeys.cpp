@@ -25,12 +25,12 @@ private:
 void UnreadableKeysTest::eachScanKeepsItsFirstRefusal()
 {
     UnreadableKeys unreadable;
-    unreadable.note(refused("a"), {}, [] { return false; });
-    unreadable.note(refused("b"), {}, [] { return false; });
+    unreadable.note(refused("a"), {});
+    unreadable.note(refused("b"), {});
     QCOMPARE(unreadable.keys().count(), 2U);
     QCOMPARE(unreadable.refusal().value().detail, QStringLiteral("a"));
     unreadable.beginPass();
-    unreadable.note(refused("b"), {}, [] { return false; });
+    unreadable.note(refused("b"), {});
     unreadable.keys().endPass();
     QCOMPARE(unreadable.keys().count(), 1U);
     QCOMPARE(unreadable.refusal().value().detail, QStringLiteral("b"));
@@ -39,10 +39,10 @@ void UnreadableKeysTest::eachScanKeepsItsFirstRefusal()
 void UnreadableKeysTest::aDeletedKeyIsNotCounted()
 {
     UnreadableKeys unreadable;
-    unreadable.note(refused("a"), {}, [] { return false; });
+    unreadable.note(refused("a"), {});
     ChangeHints deleted;
     deleted.finalVerb = KeyVerb::Deleted;
-    unreadable.note(refused("a"), deleted, [] { return false; });
+    unreadable.note(refused("a"), deleted);
     QCOMPARE(unreadable.keys().count(), 0U);
 }
 
