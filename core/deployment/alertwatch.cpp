@@ -24,6 +24,11 @@ constexpr auto alertViewInterval = 1s;
 constexpr auto longestAlertViewAge = 5s;
 /// After a view that was slow to build, the worker rests this many times longer.
 constexpr int restAfterAlertView = 20;
+/// The remarks walk all locks. While there are many and no alert changes, the worker rests this many times longer, up
+/// to a limit.
+constexpr int restAfterUnchangedView = 1000;
+constexpr Milliseconds longestAlertViewRest = 30s;
+constexpr quint64 mostLocksOfPromptView = 1000;
 
 AlertMoment presentAlertMoment()
 {
@@ -140,16 +145,22 @@ private:
     void publish(bool isForced)
     {
         const AlertMoment now = presentAlertMoment();
-        if (!isForced && now.now < m_restsUntil)
-            return;
         const AlertJudge& judge = m_keeper->judge();
+        const bool isBlind = !judge.hasStatus() || judge.blindness();
+        const bool hasNews = judge.changes() != m_seenChanges || isBlind != m_isBlind || m_refreshAt == SteadyTime();
+        if (!isForced && now.now < (hasNews ? m_restsUntil : m_restsUnchangedUntil))
+            return;
+
         AlertView view;
         view.remarks = judge.remarks(now);
         if (!m_recorder.remark.isEmpty())
             view.remarks.lines += m_recorder.remark;
-        view.isBlind = !judge.hasStatus() || judge.blindness();
-        if (isForced || judge.changes() != m_seenChanges || view.remarks != m_remarks || view.isBlind != m_isBlind
-            || now.now >= m_refreshAt) {
+        view.isBlind = isBlind;
+        const SteadyTime::duration remarksTook = SystemClock::instance().now() - now.now;
+        const bool isLarge = judge.locks().status().locks > mostLocksOfPromptView;
+        const auto unchangedRest
+            = std::min<SteadyTime::duration>(restAfterUnchangedView * remarksTook, longestAlertViewRest);
+        if (isForced || hasNews || view.remarks != m_remarks || now.now >= m_refreshAt) {
             view.notices = m_recorder.notices;
             findAlertedLocks(view.notices, judge);
             for (const QList<Notice> own = judge.notices(now); const Notice& notice : own) {
@@ -172,6 +183,7 @@ private:
         }
         const SteadyTime done = SystemClock::instance().now();
         m_restsUntil = done + restAfterAlertView * (done - now.now);
+        m_restsUnchangedUntil = isLarge ? std::max(m_restsUntil, done + unchangedRest) : m_restsUntil;
     }
 
     AlertWatch& m_watch;
@@ -186,6 +198,7 @@ private:
     bool m_isBlind = true;
     SteadyTime m_refreshAt {};
     SteadyTime m_restsUntil {};
+    SteadyTime m_restsUnchangedUntil {};
 };
 
 class AlertThread final : public ObjectThread<AlertWorker> {

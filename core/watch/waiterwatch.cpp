@@ -19,7 +19,9 @@ constexpr auto firstWaiterLook = 150ms;
 /// Until the budget has something again.
 constexpr auto pauseTime = 50ms;
 constexpr size_t mostLocks = 500;
-constexpr auto rotationPause = 2000ms;
+constexpr Milliseconds rotationPause = 2000ms;
+/// A rotation looks at every lock, so a larger table has a longer pause.
+constexpr quint32 slotsPerPauseMs = 5;
 /// Every refused command adds an entry to the server's ACL log.
 constexpr auto pauseAfterRefusal = 60'000ms;
 constexpr int rotatedPerTurn = 10;
@@ -97,7 +99,8 @@ void WaiterWatch::rotate()
     if (m_nextSlot < store.slotCount())
         return m_rotation.start(pauseTime);
     m_nextSlot = 0;
-    m_rotation.start(std::exchange(m_wasRefused, false) ? pauseAfterRefusal : rotationPause);
+    const Milliseconds pause = std::max(rotationPause, Milliseconds(store.slotCount() / slotsPerPauseMs));
+    m_rotation.start(std::exchange(m_wasRefused, false) ? std::max(pause, pauseAfterRefusal) : pause);
 }
 
 void WaiterWatch::add(Batch& batch, LockId id)

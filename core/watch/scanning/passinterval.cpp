@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-// Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 10,000 keys, the pause is ten times the
-// previous scan, up to two minutes. With 32 or more databases, each is scanned less often. SWAPDB, REPLICAOF and ACL
-// SETUSER generate no events, so each scan looks for them in INFO commandstats and then rereads the keys. Otherwise, a
-// lock's value is read every ten minutes, or if its TTL is unexpected. A postponed scan still looks for these commands
-// whenever it would have been due.
+// Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 10,000 keys, a scan waits for two minutes,
+// unless changes of possible locks were left to it; the pause is then ten times the previous scan. With 32 or more
+// databases, each is scanned less often. SWAPDB, REPLICAOF and ACL SETUSER generate no events, so each scan looks for
+// them in INFO commandstats and then rereads the keys. Otherwise, a lock's value is read every ten minutes, or if its
+// TTL is unexpected. A postponed scan still looks for these commands whenever it would have been due.
 
 namespace lockscope {
 
@@ -29,7 +29,7 @@ Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity)
 
 Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceScan)
 {
-    const bool mayWait = left == LeftToScan::CacheTraffic && keys > quickStartKeys;
+    const bool mayWait = left != LeftToScan::PossibleLocks && keys > quickStartKeys;
     return mayWait ? std::max(longestRest - sinceScan, 0ms) : 0ms;
 }
 

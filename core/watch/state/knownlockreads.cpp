@@ -14,6 +14,9 @@ namespace {
 constexpr Milliseconds verifyRound = 1500ms;
 constexpr Milliseconds visibleRound = 1000ms;
 constexpr quint32 mostLooksPerTurn = 4096;
+/// Only a few locks get an early check in each turn, so those behind this many others need no frequent look.
+constexpr quint32 mostPromptLooks = 256;
+constexpr Milliseconds crowdedLookRest = 10s;
 
 } // namespace
 
@@ -86,8 +89,13 @@ void KnownLockReads::requestDue(int most, SteadyTime now)
         const LockStore::Slot& slot = std::as_const(store).slot(*index);
         if (!slot.alive)
             store.reads().set(*index, SlotCalendar::never);
-        else if (m_tracker.owns(slot) && lookAt(slot, now))
+        if (!m_tracker.owns(slot))
+            continue;
+
+        if (lookAt(slot, now))
             ++requested;
+        else if (looked >= mostPromptLooks && m_polls.mayCheckEarly(slot.record()))
+            store.reads().set(*index, std::min(dueAt(slot, verifyRound), now + crowdedLookRest));
     }
 }
 

@@ -54,7 +54,7 @@ void PassRestTest::onlyCacheTrafficPostponesAScan()
     QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, 10'000, 20s), 0s);
     QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, -1, 20s), 0s);
     QCOMPARE(scanPostponement(LeftToScan::PossibleLocks, 1'000'000, 20s), 0s);
-    QCOMPARE(scanPostponement(LeftToScan::Nothing, 1'000'000, 20s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::Nothing, 1'000'000, 20s), 100s);
 }
 
 } // namespace lockscope
