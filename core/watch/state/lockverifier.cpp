@@ -33,9 +33,13 @@ bool isImprecise(const LockStore::Slot& slot)
 }
 
 /// Empty if the age says nothing about the length of the hold. A scan can find a lock just before its acquisition is
-/// announced, and that announcement must not pass for the end of a short hold.
+/// announced, and that announcement must not pass for the end of a short hold. A hold that reaches its deadline counts
+/// as short: a batch would delay its start, but not its end.
 std::optional<Milliseconds> tellingAgeOf(const LockRecord& record, SteadyTime now)
 {
+    if (record.hasDeadline() && record.remaining(now) < ReadBatching::delay + socketSkew)
+        return 0ms;
+
     const Milliseconds age = record.surelyHeldFor(now);
     const bool isTelling = record.heldBound(now) == HeldBound::Exact || age >= ReadBatching::shortestBatchedHold;
     return isTelling ? std::optional(age) : std::nullopt;
@@ -212,9 +216,15 @@ WrittenType LockVerifier::announcedTypeOf(KeyType type) const
 void LockVerifier::learnFromChange(const KeyEvent& event)
 {
     const bool mayBeEnd = event.verb == KeyVerb::Touched || event.verb == KeyVerb::Deleted;
-    if (mayBeEnd && m_queue.hasUnreadChange(event.key) && !m_tracker.knows(event.key)
-        && m_tracker.familyByName(event.key) == FamilyId::None)
-        m_triage.noteOutrun(event.key);
+    if (!mayBeEnd || !m_queue.hasUnreadChange(event.key) || m_tracker.knows(event.key)
+        || m_tracker.familyByName(event.key) != FamilyId::None)
+        return;
+
+    m_triage.noteOutrun(event.key);
+    // It may have been a short hold, which only a prompt read can recognize.
+    const WrittenType written = event.verb == KeyVerb::Touched ? WrittenType::Unknown : WrittenType::String;
+    if (m_batching.isBusy(m_clock.now()) && !m_triage.storesData(event.key, written))
+        m_batching.noteChange(event.key, 0ms, m_clock.now());
 }
 
 void LockVerifier::learnFromLatch(QByteArrayView lock)
