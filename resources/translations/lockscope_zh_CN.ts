@@ -22905,6 +22905,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>该筛选条件选中了 %1 台主机的锁：%2</translation>
     </message>
     <message>
+        <source>%1. With --yes, name the keys, or pass a whole token with holder==</source>
+        <translation>%1。使用 --yes 时，请指定键，或通过 holder== 传入完整的令牌</translation>
+    </message>
+    <message>
         <source>%1. With --yes, name the host exactly, as in %2. To select several hosts, use := with a *</source>
         <translation>%1。使用 --yes 时，请准确指定主机，例如 %2。如需选择多台主机，请使用带 * 的 :=</translation>
     </message>

@@ -6,6 +6,7 @@
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
 #include "operations/release/releasereview.h"
+#include "table/holdermatch.h"
 #include "table/holdernames.h"
 #include "table/lockfilter.h"
 
@@ -24,8 +25,22 @@ struct SelectedHostText {
 
 struct HostOfHold {
     QString name;
-    QString pattern; ///< for `holder:=`
+    QStringList patterns; ///< candidates for `holder:=`, the most general first
 };
+
+struct HoldWithHost {
+    LockRecord lock;
+    QByteArray token;
+    HostOfHold host;
+};
+
+/// A glob for texts with the same length and punctuation.
+QString globOfSameShape(QString text)
+{
+    std::ranges::replace_if(
+        text, [](QChar c) { return c.isLetterOrNumber(); }, u'?');
+    return text;
+}
 
 bool isHostNameCharacter(QChar c) { return c.isLetterOrNumber() || c == u'-' || c == u'.' || c == u'_'; }
 
@@ -51,12 +66,22 @@ std::optional<HostOfHold> nameAroundWords(const QString& token, const QString& w
     while (end < token.size() && continuesName(end))
         ++end;
 
+    // In `USER@HOST`, the host follows the words. In `HOST@PID`, only digits do.
+    if (end < token.size() && token[end] == u'@') {
+        qsizetype hostEnd = end + 1;
+        while (hostEnd < token.size() && continuesName(hostEnd))
+            ++hostEnd;
+        if (!std::ranges::all_of(token.sliced(end + 1, hostEnd - end - 1), [](QChar c) { return c.isDigit(); }))
+            end = hostEnd;
+    }
+
     const QString name = token.sliced(start, end - start);
     const auto separatorAt
         = [&token](qsizetype index) { return token[index].isLetterOrNumber() ? QString() : QString(token[index]); };
     const QString before = start > 0 ? QString(u'*' + separatorAt(start - 1)) : QString();
     const QString after = end < token.size() ? QString(separatorAt(end) + u'*') : QString();
-    return HostOfHold { name, before + name + after };
+    const QString sameShape = globOfSameShape(token.first(start)) + name + globOfSameShape(token.sliced(end));
+    return HostOfHold { name, { QString(before + name + after), sameShape } };
 }
 
 std::optional<HostOfHold> hostOfHold(const LockRecord& lock, const QByteArray& token, const QStringList& words)
@@ -65,7 +90,7 @@ std::optional<HostOfHold> hostOfHold(const LockRecord& lock, const QByteArray& t
     const QString traced = token == lock.token ? lock.extras->tracedHost : QString();
     for (const QString& name : { hintValue(hints, "host"), traced, hintValue(hints, "owner") }) {
         if (!name.isEmpty())
-            return HostOfHold { name, name };
+            return HostOfHold { name, { name } };
     }
     for (const QString& one : words) {
         if (std::optional<HostOfHold> host = nameAroundWords(displayText(token), one))
@@ -81,22 +106,48 @@ QString wholeHolderTerm(QString pattern)
         + (needsQuotes ? QString(u'"' + pattern.replace(u'"', QStringLiteral("\\\"")) + u'"') : pattern);
 }
 
+/// A pattern that selects all holds of `host` and no other one of `holds`; empty if there is none.
+QString patternOfOnlyHost(const HostOfHold& host, const QList<HoldWithHost>& holds)
+{
+    for (const QString& pattern : host.patterns) {
+        const LockFilter filter = LockFilter::parse(wholeHolderTerm(pattern));
+        const auto isJudgedRight = [&](const HoldWithHost& hold) {
+            const bool isOfHost = hold.host.name.compare(host.name, Qt::CaseInsensitive) == 0;
+            return matchingHolders(filter, hold.lock, SteadyTime()).contains(hold.token) == isOfHost;
+        };
+        if (std::ranges::all_of(holds, isJudgedRight))
+            return pattern;
+    }
+    return {};
+}
+
 } // namespace
 
 SelectedHosts::SelectedHosts(const LockFilter& filter, const ReleaseReview& review)
 {
     const QStringList words = filter.withWholeHolderWords().wholeHolderWords();
     m_typed = words.value(0);
+    QList<HoldWithHost> holds;
+    QMap<QString, HostOfHold> hosts;
     for (qsizetype i = 0; i < review.count() && !words.isEmpty(); ++i) {
         if (!review.forecast(i).isSent())
             continue;
         const LockRecord& lock = review.at(i).seen;
         const QByteArrayList meant = review.holdersAt(i);
         for (const QByteArray& token : meant.isEmpty() ? QByteArrayList { lock.token } : meant) {
-            if (const std::optional<HostOfHold> host = hostOfHold(lock, token, words))
-                m_patterns.insert(host->name.toLower(), host->pattern);
+            if (const std::optional<HostOfHold> host = hostOfHold(lock, token, words)) {
+                holds += HoldWithHost { lock, token, *host };
+                hosts.insert(host->name.toLower(), *host);
+                m_patterns.insert(host->name.toLower(), QString());
+            }
         }
     }
+    if (hosts.size() < 2)
+        return;
+
+    // Only one host is suggested, and the check of a pattern visits every hold.
+    const QString suggested = hosts.contains(m_typed) ? m_typed : hosts.firstKey();
+    m_patterns.insert(suggested, patternOfOnlyHost(hosts.value(suggested), holds));
 }
 
 QString SelectedHosts::namesText() const
@@ -120,10 +171,15 @@ Status SelectedHosts::checkUnattended() const
 {
     if (m_patterns.size() < 2)
         return {};
+
+    const QString pattern = m_patterns.value(m_typed, m_patterns.first());
+    if (pattern.isEmpty())
+        return fail(ErrorKind::Usage,
+            SelectedHostText::tr("%1. With --yes, name the keys, or pass a whole token with holder==").arg(warning()));
     return fail(ErrorKind::Usage,
         SelectedHostText::tr(
             "%1. With --yes, name the host exactly, as in %2. To select several hosts, use := with a *")
-            .arg(warning(), wholeHolderTerm(m_patterns.value(m_typed, m_patterns.first()))));
+            .arg(warning(), wholeHolderTerm(pattern)));
 }
 
 } // namespace lockscope

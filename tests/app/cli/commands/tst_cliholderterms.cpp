@@ -20,6 +20,7 @@ private Q_SLOTS:
     void otherTermsMatchAnyPart();
     void yesRefusesSeveralHosts_data();
     void yesRefusesSeveralHosts();
+    void yesRefusesOneUserOnSeveralHosts();
     void thePreviewNamesSeveralHosts();
     void onlyTheNamedReaderIsReleased();
 
@@ -87,6 +88,8 @@ void CliHolderTermsTest::yesRefusesSeveralHosts_data()
     QTest::newRow("JSON") << QByteArrayList { R"({"host":"web-3"})", "web-3:2", R"({"host":"old-web-3"})" };
     QTest::newRow("only names") << QByteArrayList { "web-3", "web-3", "web-3-canary" };
     QTest::newRow("names and IDs") << QByteArrayList { "web-3/ab", "web-3/cd", "web-3-canary/ef" };
+    QTest::newRow("names and UUIDs") << QByteArrayList { "web-3-6f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a11",
+        "web-3-0f8fad5b-d9cb-469f-a165-70867728950e", "web-3-canary-7f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a12" };
 }
 
 void CliHolderTermsTest::yesRefusesSeveralHosts()
@@ -100,6 +103,18 @@ void CliHolderTermsTest::yesRefusesSeveralHosts()
     static const QRegularExpression suggestion(uR"(holder:=\S+(?=\. ))"_s);
     QCOMPARE(release(suggestion.match(QString::fromUtf8(refused.err)).captured()).status, 0);
     QCOMPARE(listed(), u"2"_s);
+}
+
+void CliHolderTermsTest::yesRefusesOneUserOnSeveralHosts()
+{
+    hold({ "celery@web-3", "celery@web-31", "celery@web-4" });
+    const CliResult refused = release(u"holder:celery"_s);
+    QVERIFY2(refused.status == 2 && refused.err.contains("3 hosts"), refused.err.constData());
+    QVERIFY2(refused.err.contains("holder:=celery@web-3. "), refused.err.constData());
+    QCOMPARE(listed(), u"012"_s);
+
+    QCOMPARE(release(u"holder:=celery@web-3"_s).status, 0);
+    QCOMPARE(listed(), u"12"_s);
 }
 
 void CliHolderTermsTest::thePreviewNamesSeveralHosts()
