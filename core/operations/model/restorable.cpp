@@ -46,7 +46,8 @@ Error unsavableDataError(OldValueState value)
 
 bool isUnsavable(OldValueState value) { return value == OldValueState::TooLarge || value == OldValueState::Unreadable; }
 
-bool removesValue(LockAct act) { return act == LockAct::Release || act == LockAct::TakeOver; }
+// A new TTL deletes the value too, only later.
+bool removesValue(LockAct act) { return act != LockAct::KillConnection; }
 
 QString restoreCaution(FamilyId family)
 {

@@ -96,6 +96,21 @@ AuditIntent intentFor(const ForceReleaseTarget& target, const ForceReleaseReques
     return intent;
 }
 
+/// The new TTL ends the key, so a key that may be data also needs a value that can be read.
+void saveTtlForUndo(
+    const ForceReleaseTarget& target, const LockInspection& seen, LockTarget& there, LockRouter::Handler<OldValue> done)
+{
+    if (!target.mayBeData)
+        return done(savedTtlValue(target, seen));
+
+    there.readOldValue(
+        target, [ttl = savedTtlValue(target, seen), done = std::move(done)](Result<OldValue> old) mutable {
+            if (old && !isUnsavable(old->state))
+                old = std::move(ttl);
+            done(std::move(old));
+        });
+}
+
 void readValueForUndo(const ForceReleaseTarget& target, LockTarget& there, LockRouter::Handler<OldValue> done)
 {
     const bool isString
@@ -109,7 +124,7 @@ void readValueForUndo(const ForceReleaseTarget& target, LockTarget& there, LockR
             if (!seen || !server)
                 return done(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
             if (canUndoTtlChange(target))
-                return done(savedTtlValue(target, *seen));
+                return saveTtlForUndo(target, *seen, *server, std::move(done));
 
             // A holder that is there both before the value is saved and at the release is in the saved value.
             server->readOldValue(target, [before = *seen, done = std::move(done)](Result<OldValue> old) mutable {

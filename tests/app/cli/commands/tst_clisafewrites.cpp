@@ -153,6 +153,13 @@ void CliSafeWritesTest::yesDeletesNoDataWithoutDump()
             refused.out.constData());
         QCOMPARE(ask("GET report:1"), document);
     }
+    for (const char* act : { "add-ttl --ttl 1m", "shorten --ttl 1m", "hand-back --new-token zz --ttl never" }) {
+        const CliResult refused = force("report:1 --expect-token " + document + " --act " + act);
+        QVERIFY2(
+            refused.status == 1 && refused.out.contains("DUMP"), QByteArray(refused.out + refused.err).constData());
+        QCOMPARE(ask("GET report:1"), document);
+        QCOMPARE(ask("PTTL report:1"), "-1");
+    }
     QCOMPARE(force("report:1 lock:a --any-token").status, 1);
     QVERIFY(exists("report:1") && !exists("lock:a"));
 
