@@ -9,6 +9,7 @@
 #include "cli/session/sharedoptions.h"
 #include "connections/connectionimport.h"
 #include "connections/kubeaccess.h"
+#include "connections/unreadproduction.h"
 
 #include <QFileInfo>
 #include <QSet>
@@ -158,7 +159,7 @@ int reportChange(Session& session, const SavedConnection& connection, const QStr
 
 bool hasTypedAddress(const Invocation& invocation) { return !invocation.typed.uris.isEmpty() || invocation.typed.kube; }
 
-/// Changes only `read_only`, so any other option has to agree with what is saved. Errors: Usage.
+/// Changes only `read_only`, so any other option has to agree with what is saved. Errors: Usage, Unreadable.
 Result<SavedConnection> writableConnection(
     SavedConnection saved, const SavedConnection& typed, const Invocation& invocation)
 {
@@ -174,6 +175,13 @@ Result<SavedConnection> writableConnection(
     if (changesSetting)
         return usage(Cli::tr("a connection with this name already exists with other settings. Pass only --writable to "
                              "make it writable, or remove it first"));
+
+    // While its environment is in doubt, `read_only` is all that protects a connection.
+    SavedConnections alone;
+    alone.connections = { saved };
+    if (const Status known = checkProductionIsKnown(saved.specs, alone); !known)
+        return fail(known.error());
+
     saved.readOnly = false;
     return saved;
 }

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void aDamagedFileRefusesWrites();
     void aDamagedEntryOfAnotherServerRefusesNothing();
     void aSavedConnectionBecomesWritable();
+    void aMisspelledEnvironmentStaysReadOnly();
 
 private:
     static QStringList words(const QByteArray& line) { return QString::fromUtf8(line).split(u' '); }
@@ -185,6 +186,16 @@ void CliProductionTest::aSavedConnectionBecomesWritable()
     }
     QCOMPARE(run(acquire).status, 3);
     QCOMPARE(run(acquire + " --arm").status, 0);
+}
+
+void CliProductionTest::aMisspelledEnvironmentStaysReadOnly()
+{
+    const QByteArray damaged = fileContents(file()).replace(R"("environment")", R"("enviroment")");
+    QVERIFY(writeFile(file(), damaged));
+    const CliResult refused = run("connections add orders --writable");
+    QVERIFY2(refused.status != 0 && refused.err.contains("'enviroment'"), refused.err.constData());
+    QCOMPARE(fileContents(file()), damaged);
+    QVERIFY(run("acquire lock:b").status != 0);
 }
 
 QTEST_GUILESS_MAIN(CliProductionTest)
