@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
+#include "locks/verdict.h"
 #include "reports/cardlines.h"
 
 #include <algorithm>
@@ -142,6 +143,9 @@ void LockListing::writeTabbed(const std::vector<LockColumn>& columns, bool withT
         line([](LockColumn column) -> QString { return columnTitle(column); });
     for (const LockRecord& lock : m_snapshot.locks)
         line([&](LockColumn column) -> QString {
+            // These lines have no second table for possible locks.
+            if (column == LockColumn::State && isPossible(lock))
+                return QStringLiteral("possible");
             return column == LockColumn::Key  ? displayText(lock.key)
                 : column == LockColumn::Token ? displayText(lock.token)
                                               : columnText(lock, column, m_snapshot.status, m_snapshot.takenAt);

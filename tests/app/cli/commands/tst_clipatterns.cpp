@@ -70,6 +70,9 @@ void CliPatternsTest::listShowsASelectedKeyAsPossible()
     QVERIFY2(text.out.indexOf("EUR") > text.out.indexOf("Possible locks:"), text.out.constData());
     QVERIFY2(!text.err.contains("shop:currency"), text.err.constData());
 
+    const QByteArray states = run(u"list shop:* --columns state,key"_s).out;
+    QVERIFY2(states.contains("possible\tshop:currency\n") && states.count("possible") == 1, states.constData());
+
     putOldKey("shop:currency", "EUR");
     QVERIFY(!run(u"list shop:* --stuck"_s).out.contains("shop:currency"));
 }
