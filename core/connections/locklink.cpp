@@ -8,6 +8,7 @@
 #include "redis/kube/kubetarget.h"
 
 #include <QDir>
+#include <QHostAddress>
 #include <QUrl>
 
 #include <algorithm>
@@ -32,6 +33,11 @@ Endpoint comparableEndpoint(Endpoint endpoint)
     endpoint.host = endpoint.host.toLower();
     if (endpoint.host.endsWith(u'.'))
         endpoint.host.chop(1);
+    if (const QHostAddress address(endpoint.host); !address.isNull()) {
+        bool isIpv4 = false; // also if it is mapped into IPv6
+        const quint32 ipv4 = address.toIPv4Address(&isIpv4);
+        endpoint.host = (isIpv4 ? QHostAddress(ipv4) : address).toString();
+    }
     if (endpoint.host == u"localhost" || endpoint.host == u"::1")
         endpoint.host = QStringLiteral("127.0.0.1");
     endpoint.path = QDir::cleanPath(endpoint.path);

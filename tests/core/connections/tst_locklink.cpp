@@ -18,6 +18,7 @@ private Q_SLOTS:
     void refusesWhatIsDamaged_data();
     void refusesWhatIsDamaged();
     void findsTheSavedConnection();
+    void knowsEverySpellingOfAnIpAddress();
 };
 
 namespace {
@@ -97,6 +98,18 @@ void LockLinkTest::refusesWhatIsDamaged()
     const Result<LockLink> read = parseLockLink(text);
     QVERIFY(!read);
     QCOMPARE(read.error().kind, ErrorKind::Usage);
+}
+
+void LockLinkTest::knowsEverySpellingOfAnIpAddress()
+{
+    const auto isSame = [](const char* one, const char* other) {
+        const QString uri = QStringLiteral("redis://%1:7000");
+        return shareServer(specsOf(uri.arg(QLatin1StringView(one))), specsOf(uri.arg(QLatin1StringView(other))));
+    };
+    QVERIFY(isSame("127.0.0.1", "[::ffff:127.0.0.1]"));
+    QVERIFY(isSame("[::ffff:7f00:1]", "localhost"));
+    QVERIFY(isSame("[0:0:0:0:0:0:0:1]", "[::1]"));
+    QVERIFY(!isSame("127.0.0.1", "[::ffff:127.0.0.2]"));
 }
 
 void LockLinkTest::findsTheSavedConnection()
