@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/presentation.h"
 
+#include "locks/names/secretname.h"
+#include "locks/verdict.h"
+
 #include "locks/evidence/holdevidence.h"
 
 #include <memory>
@@ -23,7 +26,8 @@ QString Presentation::word() { return tr("hidden"); }
 
 LockRecord presentable(const LockRecord& lock)
 {
-    if (!Presentation::isOn())
+    const bool mayStoreSecret = isPossible(lock) && mayNameSecret(lock.key);
+    if (!Presentation::isOn() && !mayStoreSecret)
         return lock;
     const QByteArray word = Presentation::word().toUtf8();
     LockRecord shown = lock;

@@ -12,7 +12,9 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/search/filtersearch.h"
+#include "families/selectedkey.h"
 #include "locks/status/health.h"
+#include "locks/verdict.h"
 #include "locktable/emptytext.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
@@ -439,7 +441,21 @@ void TableControl::showCounts()
 
     // The total changes with every brief hold, and would contradict their snapshot.
     const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;
-    m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->totalCount(), picture);
+    const bool listsPossibleLocks = std::ranges::any_of(
+        status.possibleSample, [](const PossibleLock& key) { return key.hold && isOnlySelected(*key.hold); });
+    if (!listsPossibleLocks) {
+        m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->totalCount(), picture);
+        return;
+    }
+
+    // The rows that only a pattern selects are counted in the section of possible locks.
+    qsizetype locks = listed;
+    const bool isFiltered = !m_filterBar->text().trimmed().isEmpty();
+    for (int row = 0; isFiltered && row < m_model->rowCount(); ++row) {
+        if (const LockRecord* lock = m_model->recordAt(row); lock && isPossible(*lock))
+            --locks;
+    }
+    m_filterBar->setCounts(std::max<qsizetype>(locks, 0), qsizetype(status.locks), picture);
 }
 
 void TableControl::showEmptyText()

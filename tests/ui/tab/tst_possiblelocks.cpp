@@ -100,6 +100,7 @@ void PossibleLocksTest::aPatternListsAKeyAsPossible()
     VERIFY_RESULT(server);
     BlockingClient client((*server)->socketPath());
     client.run({ "SET", "shop:lock:stock", "worker-3", "EX", "600" });
+    client.run({ "SET", "shop:password", "hunter2" });
     client.run({ "SET", "seed", "EUR" });
     client.run({ "RESTORE", "shop:currency", "0", client.run({ "DUMP", "seed" }).text, "IDLETIME", "90000" });
 
@@ -116,7 +117,7 @@ void PossibleLocksTest::aPatternListsAKeyAsPossible()
     DeploymentTab& window = host.window;
     window.connectTo({ (*server)->spec(), false, {} });
     LockTableModel* model = window.model();
-    QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete && model->totalCount() == 2, patience);
+    QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete && model->totalCount() == 3, patience);
     QTRY_COMPARE_WITH_TIMEOUT(window.status().locks, 1ULL, patience);
 
     const auto isShownAsPossible = [model] {
@@ -127,6 +128,14 @@ void PossibleLocksTest::aPatternListsAKeyAsPossible()
         return false;
     };
     QTRY_VERIFY_WITH_TIMEOUT(isShownAsPossible(), patience);
+
+    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 3, patience);
+    for (int row = 0; row < model->rowCount(); ++row) {
+        for (int column = 0; column < model->columnCount(); ++column) {
+            for (const int role : { Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole })
+                QVERIFY(!model->index(row, column).data(role).toString().contains(u"hunter2"));
+        }
+    }
 }
 
 } // namespace lockscope
