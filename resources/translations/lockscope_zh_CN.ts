@@ -8503,8 +8503,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在使用 MONITOR 观察锁</translation>
     </message>
     <message>
-        <source>%1 Use --force to accept the risk.</source>
-        <translation>%1 如愿意承担此风险，请使用 --force。</translation>
+        <source>%1 Use --force to accept the risk, or --no-trace to diagnose without MONITOR.</source>
+        <translation>%1 如愿意承担此风险，请使用 --force；如需不使用 MONITOR 进行诊断，请使用 --no-trace。</translation>
     </message>
     <message>
         <source>the diagnosis continues without MONITOR: %1</source>

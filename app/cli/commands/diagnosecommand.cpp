@@ -211,9 +211,11 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, LiveView& view
     if (session.interrupted() || (report && report->stop == TraceStop::None))
         return true;
     m_isTraceRefused = report ? isTraceRefused(&*report) : isTraceRefused(nullptr, report.error());
-    const QString reason = report       ? report->stopDetail
-        : isUnsafeTrace(report.error()) ? Cli::tr("%1 Use --force to accept the risk.").arg(report.error().detail)
-                                        : errorMessage(report.error());
+    const QString reason = report ? report->stopDetail
+        : isUnsafeTrace(report.error())
+        ? Cli::tr("%1 Use --force to accept the risk, or --no-trace to diagnose without MONITOR.")
+              .arg(report.error().detail)
+        : errorMessage(report.error());
     m_traceRefusal = m_isTraceRefused || !report ? reason : QString();
     session.note(Cli::tr("the diagnosis continues without MONITOR: %1").arg(reason));
     return false;

@@ -129,6 +129,8 @@ void CliTraceGuardsTest::refusesWithoutMemoryHeadroom()
     const CliResult result = fixture.trace(QStringLiteral("--duration 300ms"));
     QCOMPARE(result.status, 3);
     QCOMPARE(result.error()[u"code"].toString(), u"trace_unsafe");
+    const CliResult diagnosis = fixture.cli.run(commandWords("diagnose --yes --duration 1s --fail-on-findings"));
+    QVERIFY2(diagnosis.err.contains("or --no-trace"), diagnosis.err.constData());
     QCOMPARE(fixture.monitorCalls(), 0);
     QCOMPARE(fixture.trace(QStringLiteral("--duration 300ms --force")).status, 0);
     QCOMPARE(fixture.monitorCalls(), 1);
