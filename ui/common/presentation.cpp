@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/presentation.h"
 
+#include "locks/evidence/holdevidence.h"
 #include "locks/names/secretname.h"
 #include "locks/verdict.h"
-
-#include "locks/evidence/holdevidence.h"
 
 #include <memory>
 
