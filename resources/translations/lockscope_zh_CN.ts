@@ -8503,8 +8503,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在使用 MONITOR 观察锁</translation>
     </message>
     <message>
-        <source>%1 Use --force to accept the risk.</source>
-        <translation>%1 如愿意承担此风险，请使用 --force。</translation>
+        <source>%1 Use --force to accept the risk, or --no-trace to diagnose without MONITOR.</source>
+        <translation>%1 如愿意承担此风险，请使用 --force；如需不使用 MONITOR 进行诊断，请使用 --no-trace。</translation>
     </message>
     <message>
         <source>the diagnosis continues without MONITOR: %1</source>
@@ -22903,6 +22903,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the filter selects the locks of %1 hosts: %2</source>
         <translation>该筛选条件选中了 %1 台主机的锁：%2</translation>
+    </message>
+    <message>
+        <source>%1. With --yes, name the keys, or pass a whole token with holder==</source>
+        <translation>%1。使用 --yes 时，请指定键，或通过 holder== 传入完整的令牌</translation>
     </message>
     <message>
         <source>%1. With --yes, name the host exactly, as in %2. To select several hosts, use := with a *</source>
