@@ -72,6 +72,7 @@ bool ReleaseDialogue::confirmChanges()
         const QString question = written.size() == 1
             ? Cli::tr("The holder may have begun another job. Continue anyway? Type yes: ")
             : Cli::tr("These holders may have begun other jobs. Continue anyway? Type yes: ");
+        TerminalPrompt::discardTypedInput();
         if (!isAnsweredWith(question, "yes"))
             return false;
     }

@@ -71,6 +71,12 @@ std::optional<QByteArray> readTerminalLine()
 
 bool TerminalPrompt::isPossible() { return ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1; }
 
+void TerminalPrompt::discardTypedInput()
+{
+    if (!isBackgroundJob())
+        ::tcflush(STDIN_FILENO, TCIFLUSH);
+}
+
 std::optional<QByteArray> TerminalPrompt::ask(Session& session, const QString& question, Echo echo)
 {
     std::optional<EchoOff> silence;

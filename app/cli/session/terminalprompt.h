@@ -13,6 +13,8 @@ public:
 
     /// Both standard input and standard error are a terminal.
     [[nodiscard]] static bool isPossible();
+    /// Drops the input that has not been read yet, so that it cannot answer a question that nobody has seen.
+    static void discardTypedInput();
     /// One line without its end; nothing where input ended or a signal came.
     [[nodiscard]] std::optional<QByteArray> ask(Session& session, const QString& question, Echo echo);
 };

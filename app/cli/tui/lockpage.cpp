@@ -6,6 +6,7 @@
 #include "cli/output/linebreaks.h"
 #include "cli/output/locktext.h"
 #include "cli/output/releaseplan.h"
+#include "cli/session/terminalprompt.h"
 #include "cli/tui/boardcolumns.h"
 #include "deployment/search/similarnames.h"
 #include "errors/errortext.h"
@@ -367,6 +368,7 @@ void LockPage::confirmOrAskAgain()
     const QList<qsizetype> written = m_release->review().unconfirmedWrites();
     m_question = written.isEmpty() ? Question::None : Question::Written;
     if (m_question == Question::Written) {
+        TerminalPrompt::discardTypedInput();
         m_writtenQuestion = furtherQuestionText(m_release->review(), written);
         // The answer covers only what the question shows. stopAsking() takes this back.
         return m_release->decide([&written](ReleaseReview& review) { review.acknowledgeWrites(written); });

@@ -79,6 +79,7 @@ private Q_SLOTS:
     void everyOtherAnswerReleasesNothing();
     void aHoldThatBeginsAtTheFurtherQuestionIsAskedAbout();
     void aLongWatchedRenewalNeedsOneFurtherQuestion();
+    void anAnswerThatWasTypedAheadIsDiscarded();
     void warningsStandAboveOneQuestion();
     void aKeyIsAWholeCommand();
     void theLimitIsThatOfTheRealRun();
@@ -206,6 +207,20 @@ void ReleaseQuestionsTest::aLongWatchedRenewalNeedsOneFurtherQuestion()
     acquireAgain("lock:0");
     release.type("yes\n");
     QCOMPARE(release.finish(), 0);
+}
+
+void ReleaseQuestionsTest::anAnswerThatWasTypedAheadIsDiscarded()
+{
+    holdLocks(1);
+    AskedRelease release(*m_cli, "lock:0 --reason test --watch-after 0");
+    QVERIFY(!release.nextQuestion().isEmpty());
+    acquireAgain("lock:0");
+    release.type("yes\nyes\n");
+
+    QVERIFY2(release.nextQuestion().simplified().contains(u"Continue anyway"), release.output().constData());
+    release.type("no\n");
+    QCOMPARE(release.finish(), 1);
+    QCOMPARE(keyCount(), 1);
 }
 
 void ReleaseQuestionsTest::warningsStandAboveOneQuestion()
