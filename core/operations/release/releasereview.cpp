@@ -199,10 +199,9 @@ std::optional<WatchUse> ReleaseReview::neededWatch(const ReleaseCandidate& candi
 
     if (needsWatchWithoutTtl(candidate))
         return isAlone ? WatchUse::Always : WatchUse::Untracked;
-    const bool mayRepeat = m_planner.mayRepeatInPreview(candidate);
-    if (mayRepeat && !candidate.seen.hasDeadline())
-        return isAlone ? WatchUse::Always : fallback;
-    return mayRepeat || needsContinuity(candidate) ? std::optional(WatchUse::Never) : std::nullopt;
+    if (m_planner.mayRepeatInPreview(candidate))
+        return isAlone && !candidate.seen.hasDeadline() ? WatchUse::Always : fallback;
+    return needsContinuity(candidate) ? std::optional(WatchUse::Never) : std::nullopt;
 }
 
 bool ReleaseReview::lacksWatch(qsizetype index) const

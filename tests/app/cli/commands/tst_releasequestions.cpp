@@ -80,6 +80,7 @@ private Q_SLOTS:
     void aHoldThatBeginsAtTheFurtherQuestionIsAskedAbout();
     void aLongWatchedRenewalNeedsOneFurtherQuestion();
     void anAnswerThatWasTypedAheadIsDiscarded();
+    void aMatchIsWatchedWithoutTracking();
     void warningsStandAboveOneQuestion();
     void aKeyIsAWholeCommand();
     void theLimitIsThatOfTheRealRun();
@@ -216,6 +217,21 @@ void ReleaseQuestionsTest::anAnswerThatWasTypedAheadIsDiscarded()
     QVERIFY(!release.nextQuestion().isEmpty());
     acquireAgain("lock:0");
     release.type("yes\nyes\n");
+
+    QVERIFY2(release.nextQuestion().simplified().contains(u"Continue anyway"), release.output().constData());
+    release.type("no\n");
+    QCOMPARE(release.finish(), 1);
+    QCOMPARE(keyCount(), 1);
+}
+
+void ReleaseQuestionsTest::aMatchIsWatchedWithoutTracking()
+{
+    m_cli->ask({ "ACL", "SETUSER", "default", "-client|tracking" });
+    m_cli->ask({ "SET", "lock:0", "web-1:4711", "EX", "600" });
+    AskedRelease release(*m_cli, "--match lock:* --reason test --watch-after 0");
+    QVERIFY(!release.nextQuestion().isEmpty());
+    m_cli->ask({ "SET", "lock:0", "web-1:4711", "KEEPTTL" });
+    release.type("yes\n");
 
     QVERIFY2(release.nextQuestion().simplified().contains(u"Continue anyway"), release.output().constData());
     release.type("no\n");
