@@ -59,10 +59,26 @@ quint32 changesOfOtherHolders(const HoldGuard& guard, const LockInspection& lock
     return changes + quint32(earlier.size());
 }
 
+bool isPreviewGuard(const HoldGuard& guard)
+{
+    return guard.onWrite == HoldGuard::OnWrite::Ask || guard.onWrite == HoldGuard::OnWrite::Accept;
+}
+
+/// Whether the key has been watched since before the guard's last read, without any write. A deadline that seems to
+/// have moved then comes from a slow reply.
+bool isProvenUnwritten(const HoldGuard& guard, const LockInspection& lock)
+{
+    const bool wasLastReadWatched = guard.watch && guard.readAt != unknownTime;
+    return isPreviewGuard(guard) && wasLastReadWatched && lock.writes.isKnown() && lock.writes.count == 0;
+}
+
 /// For a holder that has no time of its own in the lock. The server reports only that the key was written, so a write
 /// counts unless a change of another holder explains it.
 bool wasKeyWrittenByHolder(const HoldGuard& guard, const LockInspection& lock, const QByteArray& token)
 {
+    if (isProvenUnwritten(guard, lock))
+        return false;
+
     const quint32 changes = changesOfOtherHolders(guard, lock, token);
     const bool hasMoved = guard.deadline && hasDeadlineMoved(*guard.deadline, holdDeadlineOf(lock, token), lock);
     if (!lock.writes.isKnown())
@@ -87,11 +103,6 @@ bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QB
     if (const std::optional<SteadyTime> own = ownDeadlineOf(lock, token); own && guard.ownDeadline)
         return hasDeadlineMoved(std::max(*guard.ownDeadline, lock.at), *own, lock);
     return wasKeyWrittenByHolder(guard, lock, token);
-}
-
-bool isPreviewGuard(const HoldGuard& guard)
-{
-    return guard.onWrite == HoldGuard::OnWrite::Ask || guard.onWrite == HoldGuard::OnWrite::Accept;
 }
 
 /// Without a stored time, only the detection of writes tells apart two holds that expire at about the same time.
@@ -161,7 +172,8 @@ HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByt
 
     // An unchanged deadline keeps its first reading, so that many small renewals add up.
     const SteadyTime deadline = holdDeadlineOf(lock, token);
-    if (!guard.deadline || hasDeadlineMoved(*guard.deadline, deadline, lock))
+    const bool isLateReading = guard.deadline && deadline > *guard.deadline && isProvenUnwritten(guard, lock);
+    if (!guard.deadline || (hasDeadlineMoved(*guard.deadline, deadline, lock) && !isLateReading))
         guard.deadline = deadline;
     if (isWritten || !guard.ownDeadline)
         guard.ownDeadline = ownDeadlineOf(lock, token);

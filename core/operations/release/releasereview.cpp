@@ -342,8 +342,11 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
         if (!candidate.guards.contains(token))
             candidate.guards.insert(token, firstGuardOf(candidate, token, m_planner.isPreviewed()));
     }
-    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
+    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
         *guard = guardAfterRead(*guard, candidate.found, guard.key());
+        // The next read may rely on the count of writes only if that count covers this read.
+        guard->watch = candidate.found.writes.isKnown() ? candidate.watch : nullptr;
+    }
 }
 
 void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index], m_planner.isPreviewed()); }

@@ -15,6 +15,7 @@ class HoldGuardsTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void lossNeedsOneConfirmationOfItsOwn();
+    void slowReplyIsNoWrite();
     void narrowingLosesNoWrite();
     void failedNarrowingKeepsTheTracker();
 };
@@ -38,6 +39,31 @@ void HoldGuardsTest::lossNeedsOneConfirmationOfItsOwn()
 
     guard.onWrite = HoldGuard::OnWrite::Accept;
     QVERIFY(guardAfterRead(guard, lock, lock.token).permitsAction());
+}
+
+void HoldGuardsTest::slowReplyIsNoWrite()
+{
+    LockInspection lock;
+    lock.exists = lock.hasToken = true;
+    lock.type = "string";
+    lock.token = "web-1:4711";
+    lock.ttlMs = 600'000;
+    lock.at = SteadyTime() + 1h;
+    lock.writes = { KeyWrites::State::Known };
+    const HoldGuard unwatched = guardAfterRead({ .onWrite = HoldGuard::OnWrite::Ask }, lock, lock.token);
+    HoldGuard watched = unwatched;
+    watched.watch = std::make_shared<const char>();
+
+    lock.at += 3s;
+    lock.ttlErrorMs = 3'000;
+    const HoldGuard afterSlowReply = guardAfterRead(watched, lock, lock.token);
+    QVERIFY(afterSlowReply.permitsAction());
+    QVERIFY(afterSlowReply.deadline == watched.deadline);
+    // A watch that began after the last read says nothing about the time before.
+    QVERIFY(guardAfterRead(unwatched, lock, lock.token).needsConfirmation());
+
+    lock.writes.count = 1;
+    QVERIFY(guardAfterRead(watched, lock, lock.token).needsConfirmation());
 }
 
 void HoldGuardsTest::narrowingLosesNoWrite()
