@@ -10499,6 +10499,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：Lockscope 无法区分后续的续期和新的持有，因此你的回答也涵盖这些持有者此后对所选锁的所有写入。</translation>
     </message>
     <message>
+        <source>Lockscope cannot tell further renewals from new holds, so your answer also covers all later writes to any of the selected locks.</source>
+        <translation>Lockscope 无法区分后续的续期和新的持有，因此你的回答也涵盖此后对任何所选锁的所有写入。</translation>
+    </message>
+    <message>
         <source>Reason, for the audit log: </source>
         <translation>原因（记入审计日志）：</translation>
     </message>

@@ -247,7 +247,8 @@ QByteArray previewText(const ReleaseReview& review, const CounterNote& counters,
     return text.toUtf8();
 }
 
-QByteArray changedHoldsText(const ReleaseReview& review, const QList<qsizetype>& indexes, const TerminalStyle& style)
+QByteArray changedHoldsText(
+    const ReleaseReview& review, const QList<qsizetype>& indexes, bool coversSelection, const TerminalStyle& style)
 {
     LocksByText events;
     QList<qsizetype> lasting;
@@ -261,7 +262,11 @@ QByteArray changedHoldsText(const ReleaseReview& review, const QList<qsizetype>&
     QString text;
     for (auto event = events.cbegin(); event != events.cend(); ++event)
         text += Cli::tr("%1: %2").arg(reviewedKeysText(review, *event, mostPreviewedKeys), event.key()) + u'\n';
-    if (!lasting.isEmpty()) {
+    if (coversSelection) {
+        const QString warning = Cli::tr("Lockscope cannot tell further renewals from new holds, so your answer also "
+                                        "covers all later writes to any of the selected locks.");
+        text += previewWarning(warning, style);
+    } else if (!lasting.isEmpty()) {
         const QString warning = Cli::tr("%1: Lockscope cannot tell further renewals from new holds, so your answer "
                                         "also covers whatever these holders write to the selected locks from now on.");
         text += previewWarning(warning.arg(reviewedKeysText(review, lasting, mostPreviewedKeys)), style);

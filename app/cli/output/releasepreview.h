@@ -14,7 +14,8 @@ namespace lockscope::cli {
 [[nodiscard]] QByteArray previewText(
     const ReleaseReview& review, const CounterNote& counters, const TerminalStyle& style);
 /// What has happened to these locks of ReleaseReview::unconfirmedWrites(), and what a further "yes" would cover.
+/// `coversSelection`: an earlier further question was answered, so this answer covers all selected locks.
 [[nodiscard]] QByteArray changedHoldsText(
-    const ReleaseReview& review, const QList<qsizetype>& indexes, const TerminalStyle& style);
+    const ReleaseReview& review, const QList<qsizetype>& indexes, bool coversSelection, const TerminalStyle& style);
 
 } // namespace lockscope::cli

@@ -56,7 +56,7 @@ bool ReleaseDialogue::obtainReason()
 /// Asks until no hold was written while the last question stood.
 bool ReleaseDialogue::confirmChanges()
 {
-    while (true) {
+    for (bool isRepeated = false;; isRepeated = true) {
         m_release.recheckRepeatableHolds();
         const bool isRead = awaitRelease(m_session, m_release, [this] { return m_release.review().allLooked(); });
         if (!isRead || m_session.hearsSignal())
@@ -65,7 +65,8 @@ bool ReleaseDialogue::confirmChanges()
         if (written.isEmpty())
             return true;
 
-        m_session.writePlan(changedHoldsText(m_release.review(), written, TerminalStyle::of(m_session.streams().err)));
+        const TerminalStyle style = TerminalStyle::of(m_session.streams().err);
+        m_session.writePlan(changedHoldsText(m_release.review(), written, isRepeated, style));
         m_release.decide([&written](ReleaseReview& review) { review.acknowledgeWrites(written); });
         m_release.followRepeatableHolds();
 

@@ -105,6 +105,21 @@ void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& ca
     }
 }
 
+/// Returns the keys of the locks whose writes were not accepted before.
+QSet<QByteArray> acceptWritesToSelection(QList<ReleaseCandidate>& candidates)
+{
+    QSet<QByteArray> keys;
+    for (ReleaseCandidate& candidate : candidates) {
+        for (HoldGuard& guard : candidate.guards) {
+            if (candidate.excluded || guard.onWrite != HoldGuard::OnWrite::Ask)
+                continue;
+            guard.onWrite = HoldGuard::OnWrite::Accept;
+            keys += candidate.seen.key;
+        }
+    }
+    return keys;
+}
+
 /// The holders of the lock's unconfirmed writes. Every holder writes a shared token, so that stands for one lock only.
 QSet<QByteArray> unconfirmedWritersOf(const ReleaseCandidate& candidate)
 {
@@ -280,7 +295,7 @@ bool ReleaseReview::keepsBeingWritten(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
     return m_rewritten.contains(index) || candidate.found.writes.state == KeyWrites::State::Lost
-        || m_acknowledgedWriters.intersects(unconfirmedWritersOf(candidate));
+        || !m_acknowledgedWriters.isEmpty();
 }
 
 void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
@@ -293,6 +308,10 @@ void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
         writers += unconfirmedWritersOf(at(index));
     }
     answerWrites(lasting, true);
+    // Many holders that renew in turn would need a question each, so the second further question covers them all.
+    const bool isLastQuestion = !lasting.isEmpty() && !m_acknowledgedWriters.isEmpty();
+    if (isLastQuestion)
+        writers += acceptWritesToSelection(m_candidates);
     m_acknowledgedWriters += writers;
 
     for (const qsizetype index : indexes) {

@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aLongWatchedRenewalNeedsOneFurtherQuestion();
     void anAnswerThatWasTypedAheadIsDiscarded();
     void aMatchIsWatchedWithoutTracking();
+    void theThirdQuestionCoversTheSelection();
     void warningsStandAboveOneQuestion();
     void aKeyIsAWholeCommand();
     void theLimitIsThatOfTheRealRun();
@@ -237,6 +238,22 @@ void ReleaseQuestionsTest::aMatchIsWatchedWithoutTracking()
     release.type("no\n");
     QCOMPARE(release.finish(), 1);
     QCOMPARE(keyCount(), 1);
+}
+
+void ReleaseQuestionsTest::theThirdQuestionCoversTheSelection()
+{
+    for (const QByteArray& host : QByteArrayList { "1", "2", "3" })
+        holdLocks(1, "web-" + host + ":471" + host, "lock:" + host + ':');
+    AskedRelease release(*m_cli, "--match lock:* --reason test --watch-after 0");
+    for (int asked = 1; asked <= 3; ++asked) {
+        const QString question = release.nextQuestion().simplified();
+        QVERIFY2(!question.isEmpty(), release.output().constData());
+        QCOMPARE(question.contains(u"any of the selected locks"), asked == 3);
+        acquireAgain("lock:" + QByteArray::number(asked) + ":0");
+        release.type("yes\n");
+    }
+    QCOMPARE(release.finish(), 0);
+    QCOMPARE(keyCount(), 0);
 }
 
 void ReleaseQuestionsTest::warningsStandAboveOneQuestion()
