@@ -10463,6 +10463,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>%2 个持有者中的 %1 个：%3</translation>
     </message>
     <message>
+        <source>%1 (one of %2 holders per lock)</source>
+        <translation>%1（每个锁的 %2 个持有者之一）</translation>
+    </message>
+    <message>
         <source>unknown, with token %1</source>
         <translation>未知，令牌为 %1</translation>
     </message>

@@ -142,10 +142,14 @@ QString previewOfLock(const ReleaseReview& review, const TerminalStyle& style)
     return text + previewedAgeRow(review, described, style);
 }
 
+/// Each of `locks` has the same number of selected holders.
 QString previewOfHolder(
     const ReleaseReview& review, const HolderGroup& group, const QList<qsizetype>& locks, const TerminalStyle& style)
 {
-    const QString name = group.name.isEmpty() ? Cli::tr("Unknown holder") : displayText(group.name.toUtf8());
+    const QString first = group.name.isEmpty() ? Cli::tr("Unknown holder") : displayText(group.name.toUtf8());
+    const qsizetype holders = review.holdersAt(locks.constFirst()).size();
+    const QString name
+        = holders > 1 ? Cli::tr("%1 (one of %2 holders per lock)").arg(first, QString::number(holders)) : first;
     const QString count = Cli::tr("%n locks", nullptr, pluralCount(locks.size()));
     const QString state = group.state == Liveness::Unknown ? QString() : livenessWord(group.state);
     const QString row = Cli::tr("%1: %2").arg(name, joinedPreviewParts({ count, state, group.evidence }));
@@ -163,15 +167,15 @@ QString previewOfBatch(const ReleaseReview& review, const TerminalStyle& style)
     LocksByText skipped;
     QString holders;
     for (const HolderGroup& group : grouped.holders().groups()) {
-        QList<qsizetype> sent;
+        QMap<qsizetype, QList<qsizetype>> sentByHolderCount;
         for (const qsizetype index : group.locks) {
             if (review.forecast(index).isSent())
-                sent += index;
+                sentByHolderCount[std::max<qsizetype>(review.holdersAt(index).size(), 1)] += index;
             else
                 skipped[plannedText(review.expectedOutcomesAt(index).constFirst(), hasWrongToken(review.at(index)))]
                     += index;
         }
-        if (!sent.isEmpty())
+        for (const QList<qsizetype>& sent : std::as_const(sentByHolderCount))
             holders += previewOfHolder(review, group, sent, style);
     }
 

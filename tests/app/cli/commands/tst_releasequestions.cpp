@@ -82,6 +82,7 @@ private Q_SLOTS:
     void anAnswerThatWasTypedAheadIsDiscarded();
     void aMatchIsWatchedWithoutTracking();
     void theThirdQuestionCoversTheSelection();
+    void aBatchShowsThatLocksHaveSeveralHolders();
     void warningsStandAboveOneQuestion();
     void aKeyIsAWholeCommand();
     void theLimitIsThatOfTheRealRun();
@@ -254,6 +255,16 @@ void ReleaseQuestionsTest::theThirdQuestionCoversTheSelection()
     }
     QCOMPARE(release.finish(), 0);
     QCOMPARE(keyCount(), 0);
+}
+
+void ReleaseQuestionsTest::aBatchShowsThatLocksHaveSeveralHolders()
+{
+    BlockingClient client(m_cli->server().socketPath());
+    for (const char* key : { "lock:doc:0", "lock:doc:1" })
+        repeatingWorkers.at(4).begin(client, key);
+
+    const QString preview = AskedRelease(*m_cli, "--match lock:* --reason test").nextQuestion().simplified();
+    QVERIFY2(preview.contains(u"(one of 2 holders per lock)"), qPrintable(preview));
 }
 
 void ReleaseQuestionsTest::warningsStandAboveOneQuestion()
