@@ -239,7 +239,11 @@ void ReleaseInvariantsTest::sharedTokenIsGuardedAndNamed()
     QVERIFY(terminal.waitFor("Type yes") && terminal.output().contains("same token"));
     ask("DEL lock:a");
     ask(second);
-    terminal.type("yes\nno\n");
+    terminal.type("yes\n");
+    // There is no further question if a read has seen the first hold end.
+    const auto isAskedAgain = [&] { return terminal.waitFor({}) && terminal.output().contains("Continue anyway?"); };
+    QVERIFY(QTest::qWaitFor([&] { return isAskedAgain() || process->state() == QProcess::NotRunning; }, 60'000));
+    terminal.type("no\n");
     QCOMPARE(CliFixture::finish(*process).status, 1);
     QCOMPARE(ask("EXISTS lock:a"), "1");
     const CliResult released = release(selection + " --quiet");
