@@ -121,7 +121,8 @@ QString previewedAgeRow(const ReleaseReview& review, const ImpactCard& described
     const QString ttl = hold.ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(hold.ttlMs));
     const CardValue& age = described.card.fact(CardFact::HeldFor);
     const FactSheet& sheet = described.sheet;
-    if (!isKnownFact(age) || !sheet.hold || !shownAgeOf(*sheet.hold, sheet.takenAt).isKnown())
+    const HoldAge shown = sheet.hold ? shownAgeOf(*sheet.hold, sheet.takenAt) : HoldAge();
+    if (!isKnownFact(age) || !sheet.hold || !shown.isKnown() || shown.isLastUse)
         return previewRow(cardFactLabel(CardFact::Ttl), hold.ttlMs < 0 ? Cli::tr("none") : ttl, style);
     return previewRow(cardFactLabel(CardFact::HeldFor),
         joinedPreviewParts({ age.text, hold.ttlMs < 0 ? ttl : Cli::tr("TTL %1").arg(ttl) }), style);

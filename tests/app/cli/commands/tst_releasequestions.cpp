@@ -88,6 +88,7 @@ private Q_SLOTS:
     void theLimitIsThatOfTheRealRun();
     void aPreviewHasTenLines_data();
     void aPreviewHasTenLines();
+    void aLastUseIsNotShownAsAnAge();
     void aBatchIsPreviewedByHolder();
     void theResultPrecedesTheNextHolder();
     void theQuestionReturnsWithItsJob();
@@ -365,6 +366,18 @@ void ReleaseQuestionsTest::aPreviewHasTenLines()
     holdLocks(1);
     const QString undated = AskedRelease(*m_cli, "lock:0 --reason test").nextQuestion();
     QVERIFY2(undated.contains(u"  TTL ") && !undated.contains(u"Held for"), qPrintable(undated));
+}
+
+void ReleaseQuestionsTest::aLastUseIsNotShownAsAnAge()
+{
+    BlockingClient client(m_cli->server().socketPath());
+    repeatingWorkers.front().begin(client, "lock:0");
+    // Depending on the server's version, one of these makes the idle time doubtful.
+    client.run({ "EVAL", "return 1", "0" });
+    client.run({ "BGSAVE" });
+
+    const QString preview = AskedRelease(*m_cli, "lock:0 --reason test").nextQuestion();
+    QVERIFY2(preview.contains(u"  TTL ") && !preview.contains(u"Held for"), qPrintable(preview));
 }
 
 void ReleaseQuestionsTest::aBatchIsPreviewedByHolder()
