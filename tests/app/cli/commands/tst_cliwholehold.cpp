@@ -89,7 +89,13 @@ int CliWholeHoldTest::confirm(const QByteArray& selection, const std::function<v
     meanwhile();
     // A batch asks for its count, and a hold that was written asks again.
     const QByteArray answer = terminal.output().sliced(terminal.output().lastIndexOf("Type ")).split(' ').at(1);
-    terminal.type(QByteArray(answer).replace(':', "") + "\nyes\n");
+    const qsizetype answered = terminal.output().size();
+    terminal.type(QByteArray(answer).replace(':', "") + '\n');
+    const auto isAskedAgain
+        = [&] { return terminal.waitFor({}) && terminal.output().indexOf("Type yes", answered) >= 0; };
+    const auto hasEnded = [&process] { return process->state() == QProcess::NotRunning; };
+    if (QTest::qWaitFor([&] { return isAskedAgain() || hasEnded(); }, 60'000) && !hasEnded())
+        terminal.type("yes\n");
     return CliFixture::finish(*process).status;
 }
 
