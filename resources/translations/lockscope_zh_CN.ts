@@ -10463,6 +10463,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>%2 个持有者中的 %1 个：%3</translation>
     </message>
     <message>
+        <source>%1 (one of %2 holders per lock)</source>
+        <translation>%1（每个锁的 %2 个持有者之一）</translation>
+    </message>
+    <message>
         <source>unknown, with token %1</source>
         <translation>未知，令牌为 %1</translation>
     </message>
@@ -10497,6 +10501,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1: Lockscope cannot tell further renewals from new holds, so your answer also covers whatever these holders write to the selected locks from now on.</source>
         <translation>%1：Lockscope 无法区分后续的续期和新的持有，因此你的回答也涵盖这些持有者此后对所选锁的所有写入。</translation>
+    </message>
+    <message>
+        <source>Lockscope cannot tell further renewals from new holds, so your answer also covers all later writes to any of the selected locks.</source>
+        <translation>Lockscope 无法区分后续的续期和新的持有，因此你的回答也涵盖此后对任何所选锁的所有写入。</translation>
     </message>
     <message>
         <source>Reason, for the audit log: </source>

@@ -121,7 +121,8 @@ QString previewedAgeRow(const ReleaseReview& review, const ImpactCard& described
     const QString ttl = hold.ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(hold.ttlMs));
     const CardValue& age = described.card.fact(CardFact::HeldFor);
     const FactSheet& sheet = described.sheet;
-    if (!isKnownFact(age) || !sheet.hold || !shownAgeOf(*sheet.hold, sheet.takenAt).isKnown())
+    const HoldAge shown = sheet.hold ? shownAgeOf(*sheet.hold, sheet.takenAt) : HoldAge();
+    if (!isKnownFact(age) || !sheet.hold || !shown.isKnown() || shown.isLastUse)
         return previewRow(cardFactLabel(CardFact::Ttl), hold.ttlMs < 0 ? Cli::tr("none") : ttl, style);
     return previewRow(cardFactLabel(CardFact::HeldFor),
         joinedPreviewParts({ age.text, hold.ttlMs < 0 ? ttl : Cli::tr("TTL %1").arg(ttl) }), style);
@@ -142,10 +143,14 @@ QString previewOfLock(const ReleaseReview& review, const TerminalStyle& style)
     return text + previewedAgeRow(review, described, style);
 }
 
+/// Each of `locks` has the same number of selected holders.
 QString previewOfHolder(
     const ReleaseReview& review, const HolderGroup& group, const QList<qsizetype>& locks, const TerminalStyle& style)
 {
-    const QString name = group.name.isEmpty() ? Cli::tr("Unknown holder") : displayText(group.name.toUtf8());
+    const QString first = group.name.isEmpty() ? Cli::tr("Unknown holder") : displayText(group.name.toUtf8());
+    const qsizetype holders = review.holdersAt(locks.constFirst()).size();
+    const QString name
+        = holders > 1 ? Cli::tr("%1 (one of %2 holders per lock)").arg(first, QString::number(holders)) : first;
     const QString count = Cli::tr("%n locks", nullptr, pluralCount(locks.size()));
     const QString state = group.state == Liveness::Unknown ? QString() : livenessWord(group.state);
     const QString row = Cli::tr("%1: %2").arg(name, joinedPreviewParts({ count, state, group.evidence }));
@@ -163,15 +168,15 @@ QString previewOfBatch(const ReleaseReview& review, const TerminalStyle& style)
     LocksByText skipped;
     QString holders;
     for (const HolderGroup& group : grouped.holders().groups()) {
-        QList<qsizetype> sent;
+        QMap<qsizetype, QList<qsizetype>> sentByHolderCount;
         for (const qsizetype index : group.locks) {
             if (review.forecast(index).isSent())
-                sent += index;
+                sentByHolderCount[std::max<qsizetype>(review.holdersAt(index).size(), 1)] += index;
             else
                 skipped[plannedText(review.expectedOutcomesAt(index).constFirst(), hasWrongToken(review.at(index)))]
                     += index;
         }
-        if (!sent.isEmpty())
+        for (const QList<qsizetype>& sent : std::as_const(sentByHolderCount))
             holders += previewOfHolder(review, group, sent, style);
     }
 
@@ -247,7 +252,8 @@ QByteArray previewText(const ReleaseReview& review, const CounterNote& counters,
     return text.toUtf8();
 }
 
-QByteArray changedHoldsText(const ReleaseReview& review, const QList<qsizetype>& indexes, const TerminalStyle& style)
+QByteArray changedHoldsText(
+    const ReleaseReview& review, const QList<qsizetype>& indexes, bool coversSelection, const TerminalStyle& style)
 {
     LocksByText events;
     QList<qsizetype> lasting;
@@ -261,7 +267,11 @@ QByteArray changedHoldsText(const ReleaseReview& review, const QList<qsizetype>&
     QString text;
     for (auto event = events.cbegin(); event != events.cend(); ++event)
         text += Cli::tr("%1: %2").arg(reviewedKeysText(review, *event, mostPreviewedKeys), event.key()) + u'\n';
-    if (!lasting.isEmpty()) {
+    if (coversSelection) {
+        const QString warning = Cli::tr("Lockscope cannot tell further renewals from new holds, so your answer also "
+                                        "covers all later writes to any of the selected locks.");
+        text += previewWarning(warning, style);
+    } else if (!lasting.isEmpty()) {
         const QString warning = Cli::tr("%1: Lockscope cannot tell further renewals from new holds, so your answer "
                                         "also covers whatever these holders write to the selected locks from now on.");
         text += previewWarning(warning.arg(reviewedKeysText(review, lasting, mostPreviewedKeys)), style);

@@ -105,6 +105,21 @@ void acceptWritesOf(const QSet<QByteArray>& holders, QList<ReleaseCandidate>& ca
     }
 }
 
+/// Returns the keys of the locks whose writes were not accepted before.
+QSet<QByteArray> acceptWritesToSelection(QList<ReleaseCandidate>& candidates)
+{
+    QSet<QByteArray> keys;
+    for (ReleaseCandidate& candidate : candidates) {
+        for (HoldGuard& guard : candidate.guards) {
+            if (candidate.excluded || guard.onWrite != HoldGuard::OnWrite::Ask)
+                continue;
+            guard.onWrite = HoldGuard::OnWrite::Accept;
+            keys += candidate.seen.key;
+        }
+    }
+    return keys;
+}
+
 /// The holders of the lock's unconfirmed writes. Every holder writes a shared token, so that stands for one lock only.
 QSet<QByteArray> unconfirmedWritersOf(const ReleaseCandidate& candidate)
 {
@@ -199,10 +214,9 @@ std::optional<WatchUse> ReleaseReview::neededWatch(const ReleaseCandidate& candi
 
     if (needsWatchWithoutTtl(candidate))
         return isAlone ? WatchUse::Always : WatchUse::Untracked;
-    const bool mayRepeat = m_planner.mayRepeatInPreview(candidate);
-    if (mayRepeat && !candidate.seen.hasDeadline())
-        return isAlone ? WatchUse::Always : fallback;
-    return mayRepeat || needsContinuity(candidate) ? std::optional(WatchUse::Never) : std::nullopt;
+    if (m_planner.mayRepeatInPreview(candidate))
+        return isAlone && !candidate.seen.hasDeadline() ? WatchUse::Always : fallback;
+    return needsContinuity(candidate) ? std::optional(WatchUse::Never) : std::nullopt;
 }
 
 bool ReleaseReview::lacksWatch(qsizetype index) const
@@ -281,7 +295,7 @@ bool ReleaseReview::keepsBeingWritten(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
     return m_rewritten.contains(index) || candidate.found.writes.state == KeyWrites::State::Lost
-        || m_acknowledgedWriters.intersects(unconfirmedWritersOf(candidate));
+        || !m_acknowledgedWriters.isEmpty();
 }
 
 void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
@@ -294,6 +308,10 @@ void ReleaseReview::acknowledgeWrites(const QList<qsizetype>& indexes)
         writers += unconfirmedWritersOf(at(index));
     }
     answerWrites(lasting, true);
+    // Many holders that renew in turn would need a question each, so the second further question covers them all.
+    const bool isLastQuestion = !lasting.isEmpty() && !m_acknowledgedWriters.isEmpty();
+    if (isLastQuestion)
+        writers += acceptWritesToSelection(m_candidates);
     m_acknowledgedWriters += writers;
 
     for (const qsizetype index : indexes) {
@@ -343,8 +361,11 @@ void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
         if (!candidate.guards.contains(token))
             candidate.guards.insert(token, firstGuardOf(candidate, token, m_planner.isPreviewed()));
     }
-    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
+    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard) {
         *guard = guardAfterRead(*guard, candidate.found, guard.key());
+        // The next read may rely on the count of writes only if that count covers this read.
+        guard->watch = candidate.found.writes.isKnown() ? candidate.watch : nullptr;
+    }
 }
 
 void ReleaseReview::noteEnded(qsizetype index) { guardEndedHold(m_candidates[index], m_planner.isPreviewed()); }

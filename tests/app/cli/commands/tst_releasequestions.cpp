@@ -79,11 +79,16 @@ private Q_SLOTS:
     void everyOtherAnswerReleasesNothing();
     void aHoldThatBeginsAtTheFurtherQuestionIsAskedAbout();
     void aLongWatchedRenewalNeedsOneFurtherQuestion();
+    void anAnswerThatWasTypedAheadIsDiscarded();
+    void aMatchIsWatchedWithoutTracking();
+    void theThirdQuestionCoversTheSelection();
+    void aBatchShowsThatLocksHaveSeveralHolders();
     void warningsStandAboveOneQuestion();
     void aKeyIsAWholeCommand();
     void theLimitIsThatOfTheRealRun();
     void aPreviewHasTenLines_data();
     void aPreviewHasTenLines();
+    void aLastUseIsNotShownAsAnAge();
     void aBatchIsPreviewedByHolder();
     void theResultPrecedesTheNextHolder();
     void theQuestionReturnsWithItsJob();
@@ -208,6 +213,61 @@ void ReleaseQuestionsTest::aLongWatchedRenewalNeedsOneFurtherQuestion()
     QCOMPARE(release.finish(), 0);
 }
 
+void ReleaseQuestionsTest::anAnswerThatWasTypedAheadIsDiscarded()
+{
+    holdLocks(1);
+    AskedRelease release(*m_cli, "lock:0 --reason test --watch-after 0");
+    QVERIFY(!release.nextQuestion().isEmpty());
+    acquireAgain("lock:0");
+    release.type("yes\nyes\n");
+
+    QVERIFY2(release.nextQuestion().simplified().contains(u"Continue anyway"), release.output().constData());
+    release.type("no\n");
+    QCOMPARE(release.finish(), 1);
+    QCOMPARE(keyCount(), 1);
+}
+
+void ReleaseQuestionsTest::aMatchIsWatchedWithoutTracking()
+{
+    m_cli->ask({ "ACL", "SETUSER", "default", "-client|tracking" });
+    m_cli->ask({ "SET", "lock:0", "web-1:4711", "EX", "600" });
+    AskedRelease release(*m_cli, "--match lock:* --reason test --watch-after 0");
+    QVERIFY(!release.nextQuestion().isEmpty());
+    m_cli->ask({ "SET", "lock:0", "web-1:4711", "KEEPTTL" });
+    release.type("yes\n");
+
+    QVERIFY2(release.nextQuestion().simplified().contains(u"Continue anyway"), release.output().constData());
+    release.type("no\n");
+    QCOMPARE(release.finish(), 1);
+    QCOMPARE(keyCount(), 1);
+}
+
+void ReleaseQuestionsTest::theThirdQuestionCoversTheSelection()
+{
+    for (const QByteArray& host : QByteArrayList { "1", "2", "3" })
+        holdLocks(1, "web-" + host + ":471" + host, "lock:" + host + ':');
+    AskedRelease release(*m_cli, "--match lock:* --reason test --watch-after 0");
+    for (int asked = 1; asked <= 3; ++asked) {
+        const QString question = release.nextQuestion().simplified();
+        QVERIFY2(!question.isEmpty(), release.output().constData());
+        QCOMPARE(question.contains(u"any of the selected locks"), asked == 3);
+        acquireAgain("lock:" + QByteArray::number(asked) + ":0");
+        release.type("yes\n");
+    }
+    QCOMPARE(release.finish(), 0);
+    QCOMPARE(keyCount(), 0);
+}
+
+void ReleaseQuestionsTest::aBatchShowsThatLocksHaveSeveralHolders()
+{
+    BlockingClient client(m_cli->server().socketPath());
+    for (const char* key : { "lock:doc:0", "lock:doc:1" })
+        repeatingWorkers.at(4).begin(client, key);
+
+    const QString preview = AskedRelease(*m_cli, "--match lock:* --reason test").nextQuestion().simplified();
+    QVERIFY2(preview.contains(u"(one of 2 holders per lock)"), qPrintable(preview));
+}
+
 void ReleaseQuestionsTest::warningsStandAboveOneQuestion()
 {
     BlockingClient client(m_cli->server().socketPath());
@@ -306,6 +366,18 @@ void ReleaseQuestionsTest::aPreviewHasTenLines()
     holdLocks(1);
     const QString undated = AskedRelease(*m_cli, "lock:0 --reason test").nextQuestion();
     QVERIFY2(undated.contains(u"  TTL ") && !undated.contains(u"Held for"), qPrintable(undated));
+}
+
+void ReleaseQuestionsTest::aLastUseIsNotShownAsAnAge()
+{
+    BlockingClient client(m_cli->server().socketPath());
+    repeatingWorkers.front().begin(client, "lock:0");
+    // Depending on the server's version, one of these makes the idle time doubtful.
+    client.run({ "EVAL", "return 1", "0" });
+    client.run({ "BGSAVE" });
+
+    const QString preview = AskedRelease(*m_cli, "lock:0 --reason test").nextQuestion();
+    QVERIFY2(preview.contains(u"  TTL ") && !preview.contains(u"Held for"), qPrintable(preview));
 }
 
 void ReleaseQuestionsTest::aBatchIsPreviewedByHolder()
