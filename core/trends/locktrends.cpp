@@ -62,6 +62,32 @@ void addRhythmSeconds(ActivityRhythm& rhythm, qint64 acquisitions, qint64 second
         rhythm.add(acquisitions > 0, endMs - ago * 1000);
 }
 
+/// `next` has what the latest reading says, and gets what continues from `before`.
+GroupTrend continuedTrendOf(const GroupTrend& before, GroupTrend next, qint64 acquisitions, bool wasCounting)
+{
+    next.place = before.place;
+    next.acquisitions = before.acquisitions + acquisitions;
+    next.rhythm = before.rhythm;
+    next.role = continuedRoleOf(before, next, wasCounting);
+    next.loggedHeld = next.holds.held;
+    return next;
+}
+
+/// `seconds` is 0 while nothing is counted.
+void followRhythmOf(GroupTrend& group, qint64 acquisitions, qint64 seconds, qint64 endMs)
+{
+    if (acquisitions > 0 || !group.isOnlyLockHeld())
+        addRhythmSeconds(group.rhythm, acquisitions, seconds, endMs);
+    const bool canBeQuiet = seconds > 0 && !group.isOnlyLockHeld() && !group.hasPossibleLocks;
+    group.quietSinceMs = canBeQuiet ? group.rhythm.quietSinceMs() : 0;
+}
+
+void addDeploymentSeconds(std::deque<DeploymentSecond>& totals, const DeploymentSecond& second, qint64 seconds)
+{
+    totals.insert(totals.end(), size_t(std::min<qint64>(seconds, LockTrends::mostSeconds)), second);
+    totals.erase(totals.begin(), totals.end() - std::min(qsizetype(totals.size()), LockTrends::mostSeconds));
+}
+
 } // namespace
 
 QSet<LockPlace> LockTrends::chooseResting(const TrendReading& reading)
@@ -249,26 +275,16 @@ void LockTrends::sample(const TrendReading& reading)
         }
         if (m_areHoldsTimed && group.restedSeconds > 0)
             m_pasts[group.place].finder.add({}, m_endMs - elapsed * 1000, group.restedSeconds * 1000);
-
         Current& now = current[group.place];
         now.earlierUnchangedMs = group.unchangedMs;
-        GroupTrend next = now.group;
-        next.place = group.place;
-        next.acquisitions = group.acquisitions + now.sums.acquisitions;
-        next.rhythm = group.rhythm;
-        next.role = continuedRoleOf(group, next, wasCounting);
-
-        if (now.sums.acquisitions > 0 || !next.isOnlyLockHeld())
-            addRhythmSeconds(next.rhythm, now.sums.acquisitions, countedSeconds, reading.wallMs);
-        next.quietSinceMs
-            = m_isCounting && !next.isOnlyLockHeld() && !next.hasPossibleLocks ? next.rhythm.quietSinceMs() : 0;
+        GroupTrend next = continuedTrendOf(group, now.group, now.sums.acquisitions, wasCounting);
+        followRhythmOf(next, now.sums.acquisitions, countedSeconds, reading.wallMs);
         next.unchangedMs = m_isObserved && now.isStillHeld() ? group.unchangedMs + elapsed * 1000 : 0;
         next.waiting = continuedWaiting(group, now, elapsed);
         if (next.role == LockRole::Mutex && !reading.isPolling)
             next.slow = group.slow;
         const bool hasNews = now.sums.hasEvents() || now.waiting > 0 || next.holds.waiters > 0;
         next.activeUntilMs = hasNews ? m_endMs + quietBeforeRestMs : group.activeUntilMs;
-        next.loggedHeld = next.holds.held;
         m_latestNewsMs = hasNews ? m_endMs : m_latestNewsMs;
         certainAcquisitions += next.hasPossibleLocks ? 0 : now.sums.acquisitions;
         group = std::move(next);
@@ -283,10 +299,8 @@ void LockTrends::sample(const TrendReading& reading)
     logSample(current, countedSeconds);
 
     const qint64 waiting = waitingClients(reading.tally);
-    const DeploymentSecond second { m_isCounting ? float(acquisitions) / float(elapsed) : -1,
-        waiting > 0 ? float(waiting) : -1, reading.tally.worst };
-    m_totals.insert(m_totals.end(), size_t(std::min<qint64>(elapsed, mostSeconds)), second);
-    m_totals.erase(m_totals.begin(), m_totals.end() - std::min(qsizetype(m_totals.size()), mostSeconds));
+    const float rate = m_isCounting ? float(acquisitions) / float(elapsed) : -1;
+    addDeploymentSeconds(m_totals, { rate, waiting > 0 ? float(waiting) : -1, reading.tally.worst }, elapsed);
 }
 
 WaitingSpell LockTrends::continuedWaiting(const GroupTrend& before, const Current& now, qint64 seconds) const

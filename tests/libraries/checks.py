@@ -134,7 +134,8 @@ def acquire(stage):
     needs_family = kind.own_family and kind.name != 'fenced'
     if needs_family or kind.no_acquire:
         expect(stage.cli.run_on_terminal('acquire', key) in (1, 2), 'a terminal got a string that harms the library')
-        expect(stage.cli.run('acquire', key, status=None).status in (1, 2), 'a script got a string that harms the library')
+        scripted = stage.cli.run('acquire', key, status=None)
+        expect(scripted.status in (1, 2), 'a script got a string that harms the library')
         # A job may get the string with a warning. It is gone when the command has ended.
         said = stage.cli.run('acquire', key, '--', 'true', status=None).text
         expect((kind.no_acquire or kind.own_family) in said, 'acquire did not explain the conflict')

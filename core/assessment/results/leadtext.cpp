@@ -5,6 +5,7 @@
 #include "assessment/advice/faultyholds.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/checkoutcome.h"
 #include "assessment/pooledkeys.h"
 #include "assessment/problemtext.h"
 #include "assessment/thresholds.h"
@@ -383,7 +384,10 @@ QString openHoldPhrase(const Lead& lead)
 
 QString answerText(const ProblemReport& report, const QString& slowdown)
 {
-    return answerText(report, report.counts(), slowdown);
+    const CheckOutcome outcome = outcomeOfDiagnosis(report, { .needsTrace = false });
+    const QString text = answerText(report, outcome.problems, slowdown);
+    // The other answers are no all-clear anyway.
+    return answerOf(report) == Answer::Working ? outcome.qualified(text) : text;
 }
 
 QString answerText(const ProblemReport& report, const ProblemCounts& problems, const QString& slowdown)

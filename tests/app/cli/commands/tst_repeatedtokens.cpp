@@ -51,8 +51,8 @@ private:
         int furtherQuestions = 0;
     };
     /// Says yes to the preview, after `meanwhile`, and gives `further` to each further question.
-    Dialogue release(
-        const QByteArray& selection, const QByteArray& further, const std::function<void()>& meanwhile = {});
+    Dialogue release(const QByteArray& selection, const QByteArray& further,
+        const std::function<void()>& meanwhile = {}, const std::function<void()>& atFurtherQuestion = {});
     static void addWorkers();
     void suspendAndContinue();
 
@@ -71,8 +71,8 @@ void RepeatedTokensTest::init()
     m_client = std::make_unique<BlockingClient>(m_cli->server().socketPath());
 }
 
-RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
-    const QByteArray& selection, const QByteArray& further, const std::function<void()>& meanwhile)
+RepeatedTokensTest::Dialogue RepeatedTokensTest::release(const QByteArray& selection, const QByteArray& further,
+    const std::function<void()>& meanwhile, const std::function<void()>& atFurtherQuestion)
 {
     PseudoTerminal terminal(400, 400);
     const QString line = QString::fromUtf8("force-release --reason test --watch-after 0 " + selection);
@@ -89,6 +89,8 @@ RepeatedTokensTest::Dialogue RepeatedTokensTest::release(
             meanwhile();
         const bool isFurther = terminal.output().count(furtherQuestion) > dialogue.furtherQuestions;
         dialogue.furtherQuestions += isFurther ? 1 : 0;
+        if (isFurther && atFurtherQuestion)
+            atFurtherQuestion();
         const QByteArray first = terminal.output().contains("Type 100 ") ? "100" : "yes";
         terminal.type((isFurther ? further : first) + '\n');
     }
@@ -329,7 +331,9 @@ void RepeatedTokensTest::liveHolderNeedsOneFurtherConfirmation()
     QTimer watchdog;
     connect(&watchdog, &QTimer::timeout, this, [&] { m_client->run(renewal); });
     watchdog.start(5);
-    const Dialogue dialogue = release("lock:a --any-token", "yes", [&] { m_client->run(renewal); });
+    // On a busy machine, the timer alone can miss a question.
+    const auto renew = [&] { m_client->run(renewal); };
+    const Dialogue dialogue = release("lock:a --any-token", "yes", renew, renew);
     // The first further question is the last one only if two reads have found a renewal by then.
     const bool isAskedFinitely = dialogue.furtherQuestions == 1 || dialogue.furtherQuestions == 2;
     QVERIFY2(dialogue.status == 0 && isAskedFinitely, dialogue.output.constData());
