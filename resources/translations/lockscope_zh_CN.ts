@@ -6947,10 +6947,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>释放</translation>
     </message>
     <message>
-        <source>Release it anyway? Type yes: </source>
-        <translation>仍要释放它吗？请输入 yes：</translation>
-    </message>
-    <message>
         <source>the key was already specified as an argument</source>
         <translation>已通过参数指定了键</translation>
     </message>

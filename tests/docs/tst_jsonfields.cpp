@@ -261,7 +261,7 @@ void JsonFieldsTest::describedFieldsArePrinted_data()
     row("list-at", "filters");
     row("lock", "token_fingerprint token_prefix");
     row("problem", "origin remembered");
-    row("watch", "announcement count ended forced_by loss others_remain token_fingerprint total unread");
+    row("watch", "announcement count ended forced_by loss others_remain token_fingerprint total unread verdict");
 }
 
 void JsonFieldsTest::describedFieldsArePrinted()

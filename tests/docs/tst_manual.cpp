@@ -455,7 +455,8 @@ void ManualTest::publishedPagesKeepTheirPaths()
 void ManualTest::whatPeopleSearchForIsOnItsPage()
 {
     const std::pair<const char*, const char*> facts[] = { { "docs/reference/recorder.md", "default retention" },
-        { "docs/reference/alerts.md", "silence the [system service]" }, { "docs/runbook.md", "\"read_only\": false" },
+        { "docs/reference/alerts.md", "silence the [system service]" },
+        { "docs/runbook.md", "connections add NAME --writable" },
         { "docs/reference/installation.md", "apt install ./lockscope-cli_" },
         { "docs/reference/recorder.md", "rule_files" }, { "docs/reference/command-line.md", "default TTL" },
         { "docs/reference/command-line.md", "--token-file -" }, { "docs/reference/servers.md", "MemoryDB" },

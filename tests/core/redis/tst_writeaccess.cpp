@@ -314,6 +314,7 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
         QVERIFY2(
             QStringList({ QStringLiteral("core/operations/operationservice.cpp"),
                             QStringLiteral("app/cli/session/session.cpp"), QStringLiteral("app/cli/tui/lockpage.cpp"),
+                            QStringLiteral("app/cli/commands/recordeddeployment.cpp"),
                             QStringLiteral("ui/operations/armdialog.cpp"), QStringLiteral("core/redis/commandgate.h") })
                     .contains(name)
                 || name.startsWith(QLatin1StringView("ui/"))

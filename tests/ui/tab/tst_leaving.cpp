@@ -9,6 +9,7 @@
 #include "operations/heldlocksquestion.h"
 #include "redis/sandboxserver.h"
 #include "support/await.h"
+#include "support/blockingclient.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
 #include "ui/tabinshell.h"
@@ -40,6 +41,7 @@ private:
     void acquireFromAHangingServer(const QString& key);
     void select(const QByteArray& key);
     void forceRelease(const QByteArray& key, bool isAnswered);
+    void endWritePause();
     [[nodiscard]] QDialog* question() const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -75,11 +77,15 @@ void LeavingTest::init()
 
 void LeavingTest::cleanup()
 {
-    if (m_server)
+    if (m_server) {
         m_server->resume();
+        endWritePause();
+    }
     m_host.reset();
     m_server.reset();
 }
+
+void LeavingTest::endWritePause() { BlockingClient(m_server->socketPath()).run({ "CLIENT", "UNPAUSE" }); }
 
 QDialog* LeavingTest::question() const
 {
@@ -107,13 +113,18 @@ void LeavingTest::forceRelease(const QByteArray& key, bool isAnswered)
     ForceReleaseDialog* dialog = m_window->forceRelease()->dialog();
     QVERIFY(dialog);
     dialog->findChild<QLineEdit*>()->setText(QStringLiteral("its holder is dead"));
-    // After an older read, the dialog would read the lock again instead of sending the release.
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog->review().at(0).isStale(steadyNow() + 1s), 60000);
+    QPushButton* release = buttonIn(*dialog, QStringLiteral("Force-release"));
+    QTRY_VERIFY(release->isEnabled());
+
+    // The dialog reads the lock again before it sends the release, so the server must hold back only writes.
+    BlockingClient client(m_server->socketPath());
     if (!isAnswered)
-        m_server->suspend();
-    buttonIn(*dialog, QStringLiteral("Force-release"))->click();
+        client.run({ "CLIENT", "PAUSE", "600000", "WRITE" });
+    release->click();
     if (isAnswered)
         QTRY_VERIFY_WITH_TIMEOUT(dialog->review().finished(), 10000);
+    else
+        QTRY_VERIFY(client.run({ "INFO", "clients" }).text.contains("blocked_clients:1"));
     dialog->reject();
 }
 
@@ -189,7 +200,7 @@ void LeavingTest::aForceReleaseIsAwaited()
     QVERIFY(m_host->shell.isVisible());
     QVERIFY(!m_host->shell.close());
     QVERIFY(question());
-    m_server->resume();
+    endWritePause();
     QTRY_VERIFY_WITH_TIMEOUT(!question(), 10000);
     QVERIFY(allText(*m_window).contains(QStringLiteral("Force-release: ")));
     QVERIFY(m_host->shell.close());

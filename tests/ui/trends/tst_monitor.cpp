@@ -15,6 +15,7 @@
 #include "trends/groupmetricsmodel.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
+#include "ui/renewedrelease.h"
 #include "ui/shell/shellfixture.h"
 #include "ui/timelinerows.h"
 
@@ -226,13 +227,13 @@ void MonitorTest::stoppedWorkersAreObvious()
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
 {
     QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Force-release…"_s));
-    ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
+    const QPointer<ForceReleaseDialog> dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
     m_poller->stopWaiter();
     dialog->findChild<QLineEdit*>()->setText(u"<b>poller</b> hung"_s);
-    buttonIn(*dialog, u"Force-release"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().finished(), patience);
-    dialog->reject();
+    QVERIFY(releaseRenewedHold(dialog, 3 * patience));
+    if (dialog)
+        dialog->reject();
 
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("incidents"), patience);

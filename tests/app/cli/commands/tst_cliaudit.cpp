@@ -182,10 +182,10 @@ void CliAuditTest::anExportTellsWhenItIsEmpty()
 void CliAuditTest::wrongOptionsAreUsage_data()
 {
     QTest::addColumn<QString>("line");
-    for (const char* line : { "audit KEY", "audit --limit 0", "audit --limit x", "audit --outcome freed",
-             "audit --since 1h --until 2h", "audit --since tomorrow", "audit --export a.txt",
-             "audit --verify --export a.csv", "audit --reason x", "restore", "restore x", "restore 0", "restore -- -1",
-             "restore 1 2", "list --arm", "list --environment prod", "audit --arm" })
+    for (const char* line :
+        { "audit KEY", "audit --limit 0", "audit --limit x", "audit --outcome freed", "audit --since 1h --until 2h",
+            "audit --since tomorrow", "audit --export a.txt", "audit --verify --export a.csv", "audit --reason x",
+            "restore", "restore x", "restore 0", "restore -- -1", "restore 1 2", "list --environment prod" })
         QTest::newRow(line) << QString::fromLatin1(line);
 }
 

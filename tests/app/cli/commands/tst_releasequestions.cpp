@@ -427,7 +427,9 @@ void ReleaseQuestionsTest::theQuestionReturnsWithItsJob()
     const QByteArray command = '\'' + cliPath().toUtf8() + "' force-release lock:0 --any-token --reason test\n";
     const bool isAskedAgain = enter(command, "Type yes") && enter("\x1a", "Stopped") && enter("bg\n", " &")
         && enter("sleep 1; jobs\n\n", "Running") && enter("fg\n", "Type yes");
-    QVERIFY2(isAskedAgain && enter("yes\n", "lock:0: released"), terminal.output().constData());
+    // The suspension has interrupted the guard, which takes a further question.
+    const bool isReleased = isAskedAgain && enter("yes\n", "Continue anyway") && enter("yes\n", "lock:0: released");
+    QVERIFY2(isReleased, terminal.output().constData());
     terminal.type("exit\n");
     QCOMPARE(CliFixture::finish(*shell).status, 0);
 }

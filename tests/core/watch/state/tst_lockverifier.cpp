@@ -185,8 +185,8 @@ void LockVerifierTest::aReviewLeavesTimeForOtherWork_data()
     QTest::addColumn<int>("places");
     QTest::addColumn<int>("mostPerTurn");
 
-    // Without a limit, a turn looks at 121 of the 1,200 slots. The review reads the clock after every eight holds.
-    QTest::newRow("fast CPU") << 0 << 1 << 121;
+    // Without a limit, a turn changes 500 of the 1,200 locks. The review reads the clock after every eight holds.
+    QTest::newRow("fast CPU") << 0 << 1 << 500;
     QTest::newRow("slow CPU") << 1000 << 1 << 40;
     QTest::newRow("slow CPU, one of three places") << 1000 << 3 << 16;
     QTest::newRow("starved CPU") << 100'000 << 3 << 8;
