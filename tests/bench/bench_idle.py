@@ -73,9 +73,8 @@ class Server:
 
 
 def cpu_seconds(process: int) -> float:
-    """The kernel's count of ticks is too coarse for an idle program."""
-    threads = Path(f"/proc/{process}/task").glob("*/schedstat")
-    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
+    """Reads the clock of clock_getcpuclockid(), because the kernel's count of ticks is too coarse."""
+    return time.clock_gettime(~process << 3 | 2)
 
 
 def at_most(what: str, measured: float, goal: float) -> Json:

@@ -11,6 +11,7 @@
 #include "table/lockfilter.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <optional>
@@ -44,6 +45,22 @@ QString globOfSameShape(QString text)
 
 bool isHostNameCharacter(QChar c) { return c.isLetterOrNumber() || c == u'-' || c == u'.' || c == u'_'; }
 
+bool isWithinText(const RandomText& random, qsizetype index)
+{
+    return index >= random.start && index < random.start + random.size;
+}
+
+/// Whether `index` lies in a word of at least eight hexadecimal digits, as at both ends of a UUID.
+bool isWithinHexIdentifier(const QString& token, qsizetype index)
+{
+    static const QRegularExpression identifier(QStringLiteral("(?<![[:alnum:]])[[:xdigit:]]{8,}(?![[:alnum:]])"));
+    for (const QRegularExpressionMatch& match : identifier.globalMatch(token)) {
+        if (index >= match.capturedStart() && index < match.capturedEnd())
+            return true;
+    }
+    return false;
+}
+
 /// For a token that Lockscope cannot decode: the name of which `words` are a part, without the token's random text.
 std::optional<HostOfHold> nameAroundWords(const QString& token, const QString& words)
 {
@@ -51,13 +68,13 @@ std::optional<HostOfHold> nameAroundWords(const QString& token, const QString& w
     if (at < 0)
         return {};
 
-    // Random text can begin with a part of the name, because it may contain hyphens.
-    const QList<RandomText> randomTexts = randomTextsIn(token);
+    // Random text may contain hyphens, and thus the name. Only its hexadecimal identifiers are then known to be random.
+    QList<RandomText> randomTexts = randomTextsIn(token);
+    randomTexts.removeIf([at](const RandomText& random) { return random.mayBeHost || isWithinText(random, at); });
     const auto continuesName = [&](qsizetype index) {
-        const auto covers = [index](const RandomText& random) {
-            return !random.mayBeHost && index >= random.start && index < random.start + random.size;
-        };
-        return isHostNameCharacter(token[index]) && std::ranges::none_of(randomTexts, covers);
+        const auto covers = [index](const RandomText& random) { return isWithinText(random, index); };
+        return isHostNameCharacter(token[index]) && std::ranges::none_of(randomTexts, covers)
+            && !isWithinHexIdentifier(token, index);
     };
     qsizetype start = at;
     qsizetype end = at + words.size();
@@ -75,6 +92,10 @@ std::optional<HostOfHold> nameAroundWords(const QString& token, const QString& w
             end = hostEnd;
     }
 
+    while (start < at && !token[start].isLetterOrNumber())
+        ++start;
+    while (end > at + words.size() && !token[end - 1].isLetterOrNumber())
+        --end;
     const QString name = token.sliced(start, end - start);
     const auto separatorAt
         = [&token](qsizetype index) { return token[index].isLetterOrNumber() ? QString() : QString(token[index]); };

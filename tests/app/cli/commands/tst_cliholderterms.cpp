@@ -90,6 +90,8 @@ void CliHolderTermsTest::yesRefusesSeveralHosts_data()
     QTest::newRow("names and IDs") << QByteArrayList { "web-3/ab", "web-3/cd", "web-3-canary/ef" };
     QTest::newRow("names and UUIDs") << QByteArrayList { "web-3-6f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a11",
         "web-3-0f8fad5b-d9cb-469f-a165-70867728950e", "web-3-canary-7f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a12" };
+    QTest::newRow("a prefix and UUIDs") << QByteArrayList { "web-3-6f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a11",
+        "web-3-0f8fad5b-d9cb-469f-a165-70867728950e", "eu-web-3-7f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a12" };
 }
 
 void CliHolderTermsTest::yesRefusesSeveralHosts()
