@@ -70,10 +70,11 @@ public:
     /// seen to end. A declined hold is skipped.
     void answerWrites(const QList<qsizetype>& indexes, bool isConfirmed);
     /// Call it when a further question shows the writes of these locks, and act only if the answer is yes. A write
-    /// after this call needs another confirmation, unless keepsBeingWritten() was true.
+    /// after this call needs another confirmation, unless keepsBeingWritten() was true. The second call covers later
+    /// writes to the whole selection.
     void acknowledgeWrites(const QList<qsizetype>& indexes);
     /// Whether a lock of unconfirmedWrites() would be written during every question, as by a watchdog: two reads have
-    /// found writes, an earlier question has shown a write of its holder, or writes can no longer be detected.
+    /// found writes, an earlier question has shown a write, or writes can no longer be detected.
     [[nodiscard]] bool keepsBeingWritten(qsizetype index) const;
     /// Takes back every further confirmation.
     void withdrawWriteConfirmations();
