@@ -263,12 +263,17 @@ void OperationService::assess(const InspectRequest& request, Completion<ReleaseI
             return completion.finish(std::move(impact));
         if (m_addEvidence)
             m_addEvidence(*impact);
+
+        const QByteArrayList furtherKeys = impact->seen.together;
         const QString node = impact->seen.node;
-        m_guards.countWrites(request.watch, node,
-            [impact = std::move(*impact), completion = std::move(completion)](const KeyWrites& writes) mutable {
-                impact.seen.writes = writes;
-                completion.finish(std::move(impact));
-            });
+        auto finish
+            = [impact = std::move(*impact), completion = std::move(completion)](const KeyWrites& writes) mutable {
+                  impact.seen.writes = writes;
+                  completion.finish(std::move(impact));
+              };
+        m_guards.watchFurtherKeys(request, furtherKeys, [this, request, node, finish = std::move(finish)]() mutable {
+            m_guards.countWrites(request.watch, node, std::move(finish));
+        });
     };
     m_guards.watch(request, [this, request, weigh, weighed = std::move(weighed)]() mutable {
         m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh, std::move(weighed));

@@ -196,10 +196,11 @@ void TargetCard::build()
     m_difference->setAccessibleName(tr("Changes"));
     m_difference->hide();
 
-    auto* status = addParts(new QHBoxLayout,
-        { { m_badge, 0, Qt::AlignTop }, { m_note, 1, Qt::AlignTop }, { m_adopt, 0, Qt::AlignTop },
-            { m_lookAgain, 0, Qt::AlignTop } });
-    addParts(flushLayout<QVBoxLayout>(this), { m_form, status, m_difference, boxStretch(1) });
+    // Beside the badge and a button, the note would be only a few words wide.
+    auto* status = addParts(new QHBoxLayout, { { m_badge, 0, Qt::AlignTop }, { m_note, 1, Qt::AlignTop } });
+    addParts(flushLayout<QVBoxLayout>(this),
+        { m_form, status, { m_adopt, 0, Qt::AlignRight }, { m_lookAgain, 0, Qt::AlignRight }, m_difference,
+            boxStretch(1) });
     connect(m_holders, &HolderPicker::selectionChanged, this, &TargetCard::holdersChosen);
     connect(m_adopt, &QPushButton::clicked, this, &TargetCard::adoptRequested);
     connect(m_lookAgain, &QPushButton::clicked, this, &TargetCard::lookRequested);

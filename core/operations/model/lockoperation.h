@@ -160,6 +160,7 @@ struct KeyWrites {
     quint32 count = 0; ///< writes in quick succession may count as one
     SteadyTime lastAt = unknownTime; ///< when the last one was reported; WATCH reports no time
     bool coversScan = false; ///< `count` begins before the scan that selected the lock
+    quint32 furtherCount = 0; ///< to the other keys of a multi-key lock, since they were found
 
     [[nodiscard]] bool isKnown() const { return state == State::Known; }
 };
@@ -193,6 +194,7 @@ struct HoldGuard {
     SteadyTime readAt = unknownTime; ///< of the last read; unknownTime: the guard still describes the selection
     std::vector<LockHolder> holders {}; ///< all holders of the lock at that time
     quint32 writes = 0; ///< KeyWrites::count at that time
+    quint32 furtherWrites = 0; ///< KeyWrites::furtherCount at that time
     WatchTicket watch {};
     bool needsWatch = false; ///< refuse the action if the key could not be watched
     bool isWritten = false; ///< the hold was renewed or acquired again, or may have been

@@ -96,6 +96,8 @@ bool wasHoldWritten(const HoldGuard& guard, const LockInspection& lock, const QB
     const bool isFirstRead = guard.readAt == unknownTime;
     if (isFirstRead && guard.deadline && hasDeadlineMoved(*guard.deadline, holdDeadlineOf(lock, token), lock))
         return true;
+    if (lock.writes.furtherCount > guard.furtherWrites)
+        return true;
 
     if (const qint64 storedMs = storedMsOf(lock.holders, token); guard.storedMs > 0 && storedMs > 0)
         return storedMs != guard.storedMs;
@@ -180,6 +182,7 @@ HoldGuard guardAfterRead(HoldGuard guard, const LockInspection& lock, const QByt
     guard.storedMs = storedMsOf(lock.holders, token);
     guard.holders = lock.holders;
     guard.writes = lock.writes.isKnown() ? lock.writes.count : guard.writes;
+    guard.furtherWrites = std::max(guard.furtherWrites, lock.writes.furtherCount);
     guard.readAt = lock.at;
     return guard;
 }

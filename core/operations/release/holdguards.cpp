@@ -82,10 +82,15 @@ struct HoldGuards::Watch {
     qint64 readLinkReconnects = 0; ///< at the first read
     bool hasLeftMaster = false; ///< a read may have been answered by another server
 
+    // Of a multi-key lock. The prefixes of the first ticket were chosen before these keys were known.
+    TrackingTicket furtherTracking {};
+    std::vector<std::shared_ptr<Watch>> furtherKeys {};
+
     [[nodiscard]] KeyWrites trackedWrites() const;
     [[nodiscard]] KeyWrites writes() const;
     void noteMasters(const Masters& masters);
     void noteRead(const QString& answeringNode);
+    void askTrackers(const std::shared_ptr<GuardSteps>& steps) const;
     void askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps);
     void closeLinks()
     {
@@ -130,6 +135,13 @@ KeyWrites HoldGuards::Watch::writes() const
         all = watched;
         all.state = all.isKnown() && hasWatchGap ? State::Lost : all.state;
     }
+    for (const std::shared_ptr<Watch>& further : furtherKeys) {
+        const KeyWrites writes = further->trackedWrites();
+        if (writes.state == State::Lost)
+            return writes;
+        all.furtherCount += writes.count;
+        all.lastAt = writes.count > 0 ? std::max(all.lastAt, writes.lastAt) : all.lastAt;
+    }
     return all.isKnown() && hasLeftMaster ? KeyWrites { State::Lost } : all;
 }
 
@@ -152,6 +164,18 @@ void HoldGuards::Watch::noteRead(const QString& answeringNode)
     const auto reconnects = readLink ? qint64(readLink->traffic().reconnects) : -1;
     readLinkReconnects = isFirst ? reconnects : readLinkReconnects;
     hasLeftMaster = hasLeftMaster || answeringNode != node || reconnects != readLinkReconnects;
+}
+
+void HoldGuards::Watch::askTrackers(const std::shared_ptr<GuardSteps>& steps) const
+{
+    for (const Tracked& one : tracked) {
+        if (const std::shared_ptr<WriteTracker> tracker = one.tracker.lock()) {
+            steps->add();
+            tracker->catchUp([steps] { steps->arrive(); });
+        }
+    }
+    for (const std::shared_ptr<Watch>& further : furtherKeys)
+        further->askTrackers(steps);
 }
 
 void HoldGuards::Watch::askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps)
@@ -269,6 +293,25 @@ void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> nex
     });
 }
 
+void HoldGuards::watchFurtherKeys(
+    const InspectRequest& request, const QByteArrayList& keys, UniqueFunction<void()> next)
+{
+    const auto found = request.watch ? m_watches.find(request.watch) : m_watches.end();
+    if (keys.isEmpty() || !request.tracking || found == m_watches.end() || found->second->furtherTracking)
+        return next();
+
+    const std::shared_ptr<Watch> watch = found->second;
+    watch->furtherTracking = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(keys) });
+    const auto steps = std::make_shared<GuardSteps>(std::move(next));
+    for (const QByteArray& key : keys) {
+        watch->furtherKeys.push_back(std::make_shared<Watch>(Watch { .key = key }));
+        steps->add();
+        startTracking(watch->furtherKeys.back(),
+            { .key = key, .place = request.place, .tracking = watch->furtherTracking }, [steps] { steps->arrive(); });
+    }
+    steps->arrive();
+}
+
 void HoldGuards::startTracking(
     const std::shared_ptr<Watch>& watch, const InspectRequest& request, UniqueFunction<void()> next)
 {
@@ -360,12 +403,7 @@ void HoldGuards::countWrites(
     const std::shared_ptr<Watch> watch = found->second;
     const auto steps = std::make_shared<GuardSteps>(
         [ticket, watch, handler = std::move(handler)]() mutable { handler(watch->writes()); });
-    for (const Watch::Tracked& one : watch->tracked) {
-        if (const std::shared_ptr<WriteTracker> tracker = one.tracker.lock()) {
-            steps->add();
-            tracker->catchUp([steps] { steps->arrive(); });
-        }
-    }
+    watch->askTrackers(steps);
     watch->askLinks(watch, steps);
     watch->noteRead(node);
     steps->arrive();
@@ -465,7 +503,10 @@ void HoldGuards::check(const ForceReleaseTarget& target, Handler handler)
     const InspectRequest request {
         .key = target.key, .place = target.place, .watch = target.guard->watch, .holders = { target.expectedToken }
     };
-    inspect(request, [this, target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
+    inspect(request, [this, target, handler = std::move(handler)](Result<LockInspection> seen) mutable {
+        // The action itself may have written the lock's other keys by now.
+        if (seen)
+            seen->writes.furtherCount = 0;
         if (std::optional<ForceReleaseResult> result = resultOfLook(target, seen))
             handler(std::unexpected(std::move(*result)));
         else

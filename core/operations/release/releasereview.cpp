@@ -332,7 +332,8 @@ void ReleaseReview::withdrawWriteConfirmations()
             // The writes that acknowledgeWrites() has set aside count again.
             const bool wasAcknowledged = m_acknowledgedWriters.contains(candidate.seen.key)
                 || m_acknowledgedWriters.contains(holderOfGuard(candidate, guard.key()));
-            const bool mayBeWritten = guard->writes > 0 || !candidate.found.writes.isKnown();
+            const bool mayBeWritten
+                = guard->writes > 0 || guard->furtherWrites > 0 || !candidate.found.writes.isKnown();
             if (wasAcknowledged && mayBeWritten && guard->onWrite == HoldGuard::OnWrite::Ask && !guard->isBroken)
                 guard->isWritten = true;
         }

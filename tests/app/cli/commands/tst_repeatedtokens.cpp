@@ -28,6 +28,7 @@ private Q_SLOTS:
     void laterHoldSurvivesAtEveryPosition_data();
     void laterHoldSurvivesAtEveryPosition();
     void laterHoldKeepsAllItsKeys();
+    void laterHoldOfAFurtherKeySurvives();
     void laterHoldSurvivesAFailover();
     void laterHoldSurvivesAMovedSlot();
     void guardSaysThatItMayHaveMissedAWrite_data();
@@ -174,6 +175,23 @@ void RepeatedTokensTest::laterHoldKeepsAllItsKeys()
     });
     m_proxy.reset();
     QVERIFY2(hasBegun && m_cli->ask({ "DBSIZE" }) == "2", dialogue.output.constData());
+}
+
+void RepeatedTokensTest::laterHoldOfAFurtherKeySurvives()
+{
+    const QByteArray expiry = QByteArray::number(QDateTime::currentSecsSinceEpoch() + 600);
+    const auto acquire = [this, &expiry](const char* key) {
+        m_client->run({ "DEL", key });
+        m_client->run({ "SET", key, "9f8c1e52a7b30d6031c7e0a45d2f6389", "EXAT", expiry });
+    };
+    acquire("lock:a");
+    acquire("lock:b");
+
+    const Dialogue refused = release("lock:a --any-token", "no", [&] { acquire("lock:b"); });
+    QVERIFY2(refused.furtherQuestions == 1 && m_cli->ask({ "DBSIZE" }) == "2", refused.output.constData());
+
+    const Dialogue confirmed = release("lock:a --any-token", "yes", [&] { acquire("lock:b"); });
+    QVERIFY2(confirmed.furtherQuestions == 1 && m_cli->ask({ "DBSIZE" }) == "0", confirmed.output.constData());
 }
 
 void RepeatedTokensTest::laterHoldSurvivesAFailover()
