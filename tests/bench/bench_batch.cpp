@@ -21,8 +21,11 @@
 #include "ui/timelinerows.h"
 
 #include <QApplication>
+#include <QPointer>
 #include <QTableView>
 #include <QTreeWidget>
+
+#include <ctime>
 
 using namespace lockscope;
 using namespace Qt::StringLiterals;
@@ -78,13 +81,42 @@ void typeSlowly(QLineEdit* field, const QString& text)
     }
 }
 
-bool releaseAll(LiveWindow& live, int count)
+/// Returns the dialog once it has read every lock, or null.
+ForceReleaseDialog* previewAll(LiveWindow& live)
 {
     live.window->view()->selectAll();
     QCoreApplication::processEvents();
     live.action(ActionId::ForceRelease)->trigger();
     ForceReleaseDialog* dialog = live.window->forceRelease()->dialog();
-    if (!dialog || !runUntil([dialog] { return dialog->review().allLooked(); }))
+    return dialog && runUntil([dialog] { return dialog->review().allLooked(); }) ? dialog : nullptr;
+}
+
+/// Of all threads, while nobody answers the dialog.
+double percentOfCoreOfOpenDialog(LiveWindow& live)
+{
+    ForceReleaseDialog* dialog = previewAll(live);
+    if (!dialog)
+        return bench::notMeasured;
+
+    const auto percentDuring = [](std::chrono::seconds period) {
+        const std::clock_t before = std::clock();
+        QEventLoop loop;
+        QTimer::singleShot(period, &loop, &QEventLoop::quit);
+        loop.exec();
+        return 100.0 * double(std::clock() - before) / CLOCKS_PER_SEC / double(period.count());
+    };
+    percentDuring(std::chrono::seconds(5)); // the search for counters ends
+    const double percent = percentDuring(std::chrono::seconds(15));
+
+    const QPointer<ForceReleaseDialog> closing = dialog;
+    dialog->close();
+    return runUntil([&closing] { return !closing; }) ? percent : bench::notMeasured;
+}
+
+bool releaseAll(LiveWindow& live, int count)
+{
+    ForceReleaseDialog* dialog = previewAll(live);
+    if (!dialog)
         return false;
 
     typeSlowly(dialog->findChild<QLineEdit*>(), u"worker crashed"_s);
@@ -174,6 +206,9 @@ double measureBatch(int count, bool& isMet)
     }
     if (!runUntil([&] { return live.window->model()->liveRowCount() == count; }))
         return bench::notMeasured;
+
+    if (count == manyRows)
+        isMet &= bench::report("open dialog", {}, { { "percent of a core", percentOfCoreOfOpenDialog(live), 5 } });
 
     const qint64 startedMs = QDateTime::currentMSecsSinceEpoch();
     const Cost release = costOf([&] { return releaseAll(live, count); });
