@@ -239,7 +239,7 @@ QString GeneratedPagesTest::sandboxOutput(QString command, const QString& shown)
 {
     if (!m_sandbox) {
         m_sandbox = m_cli->start({ u"sandbox"_s });
-        if (QTest::qWaitFor([this] { return m_sandbox->canReadLine(); }, 30'000))
+        if (QTest::qWaitFor([this] { return m_sandbox->canReadLine(); }, leastPatienceMs))
             m_sandboxUri = QString::fromUtf8(m_sandbox->readLine()).trimmed();
         m_cli->setEnvironment(u"LOCKSCOPE_URI"_s, m_sandboxUri);
     }

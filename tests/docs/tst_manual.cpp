@@ -257,7 +257,7 @@ QStringList ManualTest::typedArguments(const QString& command) const
     shell.setProcessEnvironment(environment);
     shell.start(QStringLiteral("/bin/sh"),
         { QStringLiteral("-c"), command + QStringLiteral("\nwait") }); // for a command that ends in &
-    if (!QTest::qWaitFor([&shell] { return shell.state() == QProcess::NotRunning; }, 30000))
+    if (!QTest::qWaitFor([&shell] { return shell.state() == QProcess::NotRunning; }, leastPatienceMs))
         return {};
     QFile file(typed);
     if (!file.open(QIODevice::ReadOnly))

@@ -175,7 +175,7 @@ void RecipesTest::theCronJobIsQuietForAHealthyServer()
         QVERIFY(CliFixture::waitUntilRecorded(*recorder));
         const auto isExpected
             = [&](const QByteArray& text) { return isHealthy ? text.isEmpty() : text.contains("lock:orders:42"); };
-        QVERIFY2(QTest::qWaitFor([&] { return isExpected(mail()); }, 30'000), mail().constData());
+        QVERIFY2(QTest::qWaitFor([&] { return isExpected(mail()); }, leastPatienceMs), mail().constData());
         recorder->terminate();
         QVERIFY(recorder->waitForFinished());
     }

@@ -23,7 +23,7 @@ using Words = AclWords;
 
 const QString rightsPage = sourceDir("/docs/access-rights.md");
 constexpr int database = 3; ///< not 0, so that SELECT is needed, too
-constexpr int patienceMs = 20000; ///< for what must come, on a busy machine
+constexpr int patienceMs = leastPatienceMs; ///< for what must come, on a busy machine
 
 template <typename T> T awaited(const std::function<void(UniqueFunction<void(T)>)>& begin, T otherwise)
 {

@@ -190,7 +190,7 @@ void AclDoctorTest::operatorEndsLocksOfOtherLibraries()
         target.family = FamilyRegistry::instance().byName(family);
         const auto answer = std::make_shared<std::optional<ForceReleaseResult>>();
         operations.forceRelease(target, [answer](ForceReleaseResult result) { *answer = std::move(result); });
-        const bool came = QTest::qWaitFor([&] { return answer->has_value(); }, 20000);
+        const bool came = QTest::qWaitFor([&] { return answer->has_value(); }, leastPatienceMs);
         return came ? **answer : ForceReleaseResult();
     };
     ForceReleaseResult ended = end("lock:redisson", "redisson", holder);

@@ -117,7 +117,7 @@ template <typename T, typename Start> Result<T> awaitHandler(Start start)
 {
     const auto result = std::make_shared<std::optional<Result<T>>>();
     start([result](Result<T> given) { *result = std::move(given); });
-    (void)QTest::qWaitFor([&result] { return result->has_value(); }, 30'000);
+    (void)QTest::qWaitFor([&result] { return result->has_value(); }, leastPatienceMs);
     return result->value_or(fail(ErrorKind::Internal));
 }
 

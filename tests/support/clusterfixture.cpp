@@ -78,7 +78,7 @@ bool ClusterFixture::waitUntilAllSay(const QList<QByteArray>& command, const QBy
             }
             return true;
         },
-        30000);
+        leastPatienceMs);
 }
 
 bool ClusterFixture::waitUntilOk()
@@ -88,7 +88,11 @@ bool ClusterFixture::waitUntilOk()
         return false;
     for (int i = m_masters; i < m_servers.serverCount(); ++i) {
         const QByteArray master = idOf(i - m_masters);
-        if (!QTest::qWaitFor([&] { return m_servers.run(i, { "CLUSTER", "REPLICATE", master }).text == "OK"; }, 30000))
+        if (!QTest::qWaitFor(
+                [&] {
+                    return m_servers.run(i, { "CLUSTER", "REPLICATE", master }).text == "OK";
+                },
+                leastPatienceMs))
             return false;
     }
     const auto synchronised = [this] {
@@ -103,7 +107,7 @@ bool ClusterFixture::waitUntilOk()
         if (!waitUntilAllSay({ "CLUSTER", "NODES" }, "slave " + idOf(i - m_masters)))
             return false;
     }
-    return waitUntilAllSay({ "CLUSTER", "INFO" }, "cluster_state:ok") && QTest::qWaitFor(synchronised, 30000);
+    return waitUntilAllSay({ "CLUSTER", "INFO" }, "cluster_state:ok") && QTest::qWaitFor(synchronised, leastPatienceMs);
 }
 
 ConnectionSpec ClusterFixture::spec()

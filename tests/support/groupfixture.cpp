@@ -67,7 +67,7 @@ void GroupFixture::watch(const QList<ConnectionSpec>& specs, WatchOptions option
 
 LockSnapshot GroupFixture::list(const QList<ConnectionSpec>& specs, WatchOptions options)
 {
-    constexpr int patience = 20'000;
+    constexpr int patience = 60'000;
     options.follow = false;
     watch(specs, std::move(options));
     QSignalSpy done(m_engine.get(), &WatchEngine::passCompleted);

@@ -14,7 +14,7 @@ inline QByteArray visit(quint16 port, const QByteArray& request)
     socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
     socket.write(request);
     const bool ended
-        = QTest::qWaitFor([&socket] { return socket.state() == QAbstractSocket::UnconnectedState; }, 30000);
+        = QTest::qWaitFor([&socket] { return socket.state() == QAbstractSocket::UnconnectedState; }, leastPatienceMs);
     return ended ? socket.readAll() : QByteArray();
 }
 

@@ -27,7 +27,7 @@ template <typename T, typename Start> Result<T> awaitAnswer(Start start)
 {
     std::optional<Result<T>> answer;
     start([&answer](Result<T> result) { answer = std::move(result); });
-    if (!QTest::qWaitFor([&answer] { return answer.has_value(); }, 30000))
+    if (!QTest::qWaitFor([&answer] { return answer.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return std::move(*answer);
 }
@@ -125,7 +125,7 @@ bool RedlockFixture::waitUntilReady()
             return std::all_of(
                 m_connections.begin(), m_connections.end(), [](const auto& link) { return link->isReady(); });
         },
-        30000);
+        leastPatienceMs);
 }
 
 QByteArray RedlockFixture::ask(int master, const QList<QByteArray>& command)

@@ -126,7 +126,7 @@ void SshFixture::startServer()
         socket.connectToHost(QStringLiteral("127.0.0.1"), m_port);
         return socket.waitForConnected(500);
     };
-    if (!QTest::qWaitFor(answers, 20000))
+    if (!QTest::qWaitFor(answers, leastPatienceMs))
         qFatal("sshd does not listen: %s", log().constData());
 }
 

@@ -58,7 +58,7 @@ public:
     [[nodiscard]] bool isMonitored() { return client.run({ "CLIENT", "LIST" }).text.contains("flags=O"); }
     [[nodiscard]] bool waitUntilMonitored(bool wanted = true)
     {
-        return QTest::qWaitFor([&] { return isMonitored() == wanted; }, 20'000);
+        return QTest::qWaitFor([&] { return isMonitored() == wanted; }, leastPatienceMs);
     }
     /// How often the server has run a command (lowercase).
     [[nodiscard]] int callsOf(const QByteArray& command)

@@ -14,7 +14,7 @@ namespace lockscope {
 
 /// A recording window on a private redis-server. It shares its data folder and rules file with `cli`.
 struct LiveWindow {
-    static constexpr int patienceMs = 30'000;
+    static constexpr int patienceMs = leastPatienceMs;
 
     /// `program`: cliPath().
     explicit LiveWindow(const QString& program, const QByteArray& rules = {})

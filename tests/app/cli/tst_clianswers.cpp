@@ -527,7 +527,7 @@ void CliAnswersTest::oneHoldHasOneAge()
     static const QRegularExpression remembered(uR"((\b[45]\d| m \d\d) s\+?  lock:b)"_s);
     const auto hasBothAges
         = [&] { return terminal.waitForScreen(u"2 h 00 m"_s) && terminal.picture().text().contains(remembered); };
-    QVERIFY2(QTest::qWaitFor(hasBothAges, 20'000), qPrintable(terminal.picture().text()));
+    QVERIFY2(QTest::qWaitFor(hasBothAges, leastPatienceMs), qPrintable(terminal.picture().text()));
 }
 
 void CliAnswersTest::aMinimumBelowOneSecondIsNoAge()

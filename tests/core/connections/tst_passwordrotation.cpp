@@ -32,7 +32,7 @@ private:
     [[nodiscard]] ConnectionSpec rotatingSpec(Milliseconds refresh) const;
     [[nodiscard]] int successfulAuths() const;
 
-    static constexpr int patience = 30000;
+    static constexpr int patience = leastPatienceMs;
     std::unique_ptr<GroupFixture> m_servers;
     std::unique_ptr<RotatingPassword> m_password;
 };

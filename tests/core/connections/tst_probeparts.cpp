@@ -25,7 +25,7 @@ private:
     {
         auto connection = std::make_unique<Connection>(spec, std::make_shared<CommandGate>(true));
         connection->open();
-        (void)QTest::qWaitFor([&connection] { return connection->isReady(); }, 30'000);
+        (void)QTest::qWaitFor([&connection] { return connection->isReady(); }, leastPatienceMs);
         return connection;
     }
     ProbeHandler collect()

@@ -98,7 +98,7 @@ void TraceTopologiesTest::followsAHoldThatBeginsDuringTheLoadCheck()
     request.hasConsent = true;
     const qsizetype clients = ask({ "CLIENT", "LIST" }).count('\n');
     const QFuture<Result<TraceReport>> running = deployment->trace(request);
-    QVERIFY(QTest::qWaitFor([&] { return ask({ "CLIENT", "LIST" }).count('\n') > clients; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return ask({ "CLIENT", "LIST" }).count('\n') > clients; }, leastPatienceMs));
     ask(lockCommand("lock:a", heldToken));
 
     const TraceReport report = await(running).value_or(TraceReport());

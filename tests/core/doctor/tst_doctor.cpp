@@ -476,10 +476,10 @@ void DoctorTest::itCanBeCancelled()
     m_server->suspend();
     QFuture<Result<DoctorReport>> first = (*made)->examine({});
     (*made)->cancelExamination();
-    const bool cancelled = QTest::qWaitFor([&] { return first.isFinished(); }, 30000);
+    const bool cancelled = QTest::qWaitFor([&] { return first.isFinished(); }, leastPatienceMs);
     QFuture<Result<DoctorReport>> second = (*made)->examine({});
     QFuture<Result<DoctorReport>> third = (*made)->examine({});
-    const bool replaced = QTest::qWaitFor([&] { return second.isFinished(); }, 30000);
+    const bool replaced = QTest::qWaitFor([&] { return second.isFinished(); }, leastPatienceMs);
     m_server->resume();
     QVERIFY(cancelled && replaced);
     QCOMPARE(first.takeResult().error().kind, ErrorKind::Cancelled);

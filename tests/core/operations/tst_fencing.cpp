@@ -49,7 +49,7 @@ private:
 
 Result<AcquireGrant> FencingTest::Link::acquire(const QByteArray& key, const QByteArray& token)
 {
-    if (!QTest::qWaitFor([this] { return connection.isReady(); }, 20000))
+    if (!QTest::qWaitFor([this] { return connection.isReady(); }, leastPatienceMs))
         return fail(ErrorKind::Connect);
     AcquireRequest request;
     request.key = key;
@@ -57,7 +57,7 @@ Result<AcquireGrant> FencingTest::Link::acquire(const QByteArray& key, const QBy
     request.fence = true;
     std::optional<Result<AcquireGrant>> answer;
     operations.acquire(request, [&](Result<AcquireGrant> grant) { answer = std::move(grant); });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }, 20000))
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return std::move(*answer);
 }

@@ -45,7 +45,7 @@ void LuaScriptTest::aBurstCausesOneNoscriptError()
         const int expected = replies + 50;
         for (int i = 0; i < 50; ++i)
             runScript(connection, script, { "runs" }, {}, [&replies](const Result<ReplyView>&) { ++replies; });
-        return QTest::qWaitFor([&] { return replies == expected; }, 30'000)
+        return QTest::qWaitFor([&] { return replies == expected; }, leastPatienceMs)
             && admin.run({ "GET", "runs" }).text.toInt() == expected;
     };
     for (const char* errors : { "NOSCRIPT:count=1\r", "NOSCRIPT:count=2\r" }) {

@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr qint64 guardMebibyte = qint64(1024) * 1024;
-constexpr int guardPatienceMs = 20'000;
+constexpr int guardPatienceMs = leastPatienceMs;
 
 /// A cache whose commands have 140 bytes on average, and whose server can end a trace.
 TraceNodeLoad cacheLoad(qint64 limitMebibytes, qint64 freeMebibytes, qint64 commandsPerSecond)

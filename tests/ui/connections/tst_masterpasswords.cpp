@@ -31,7 +31,8 @@ SavedConnection MasterPasswordsTest::saved(ConnectionEditor& editor)
     QSignalSpy spy(&editor, &ConnectionEditor::saveRequested);
     editor.findChild<QLineEdit*>(QStringLiteral("name"))->setText(QStringLiteral("Quorum"));
     click(&editor, QStringLiteral("Save"));
-    return spy.isEmpty() && !spy.wait() ? SavedConnection() : spy.first().first().value<SavedConnection>();
+    return spy.isEmpty() && !spy.wait(leastPatienceMs) ? SavedConnection()
+                                                       : spy.first().first().value<SavedConnection>();
 }
 
 ConnectionChoice MasterPasswordsTest::opened(const SavedConnection& connection, SecretStore& secrets)

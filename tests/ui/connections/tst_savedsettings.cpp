@@ -40,7 +40,8 @@ ConnectionChoice SavedSettingsTest::reopened(DialogFixture& fixture)
     QObject guard;
     openSaved(fixture.book().connections.constFirst(), fixture.secrets, &guard,
         [&result](OpenedConnection opened) { result = std::move(opened); });
-    return QTest::qWaitFor([&result] { return result.has_value(); }, 30000) ? result->choice : ConnectionChoice();
+    return QTest::qWaitFor([&result] { return result.has_value(); }, leastPatienceMs) ? result->choice
+                                                                                      : ConnectionChoice();
 }
 
 void SavedSettingsTest::savingKeepsScopeAndPasswordCommand()

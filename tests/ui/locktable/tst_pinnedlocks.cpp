@@ -68,7 +68,7 @@ void PinnedLocksTest::cleanup()
 bool PinnedLocksTest::settle() const
 {
     const auto hasArrived = [this] { return m_model->totalCount() == m_ui->fake->lockCount(); };
-    if (!QTest::qWaitFor(hasArrived, 30'000))
+    if (!QTest::qWaitFor(hasArrived, leastPatienceMs))
         return false;
     if (!m_model->isStill())
         m_model->settle();

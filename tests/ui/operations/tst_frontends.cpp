@@ -67,7 +67,7 @@ private:
     static void releaseByTerminal(CliFixture& cli, const QString& filter);
     static void releaseByWindow(CliFixture& cli, const QString& filter);
 
-    static constexpr int patienceMs = 30'000;
+    static constexpr int patienceMs = leastPatienceMs;
     static constexpr const char* processToken = "BU_GXELn3N46hOOiih9ECQ";
 };
 

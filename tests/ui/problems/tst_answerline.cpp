@@ -37,7 +37,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int answerPatience = 30'000;
+constexpr int answerPatience = leastPatienceMs;
 
 /// QTest::mouseDClick() of Qt 6.4 gives both presses the same timestamp, which newer libraries take for two single
 /// clicks. Its other functions prevent a double click.
@@ -173,7 +173,8 @@ void noteSpokenNews(QtMsgType /*type*/, const QMessageLogContext& /*context*/, c
 bool waitForKeyboardIn(const QWidget* window)
 {
     return QTest::qWaitFor(
-        [window] { return QApplication::focusWidget() && QApplication::focusWidget()->window() == window; }, 10'000);
+        [window] { return QApplication::focusWidget() && QApplication::focusWidget()->window() == window; },
+        leastPatienceMs);
 }
 
 /// Releases the selected lock with the keyboard.

@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int chartPatience = 30'000;
+constexpr int chartPatience = leastPatienceMs;
 
 /// The page of lock:inventory, on staged holds that begin three minutes ago.
 struct ChartedPage {

@@ -26,7 +26,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int messagePatience = 30'000;
+constexpr int messagePatience = leastPatienceMs;
 constexpr std::chrono::milliseconds briefLifetime = 20ms;
 
 /// A tab with the locks `lock:a` and `lock:b`.

@@ -45,7 +45,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int clientsPatience = 30'000;
+constexpr int clientsPatience = leastPatienceMs;
 
 /// Three workers that take turns at one lock, and poll while they wait. Each has two connections, and the last is slow.
 class WalletWorkers {

@@ -46,7 +46,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int tracePatience = 30'000;
+constexpr int tracePatience = leastPatienceMs;
 
 /// A main window on a real server.
 struct TracedWindow {

@@ -267,7 +267,7 @@ std::unique_ptr<QProcess> CliAcquireTest::startHolding(const QString& ttl)
     auto process = m_cli->start(
         { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--ttl"), ttl, QStringLiteral("--"),
             QStringLiteral("sh"), QStringLiteral("-c"), QStringLiteral("echo ready; exec sleep 60") });
-    if (!QTest::qWaitFor([&] { return process->bytesAvailable() >= 6; }, 20000))
+    if (!QTest::qWaitFor([&] { return process->bytesAvailable() >= 6; }, leastPatienceMs))
         qWarning("the command did not start");
     return process;
 }

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void conflictsAreRefused();
 
 private:
-    static constexpr int patienceMs = 30'000;
+    static constexpr int patienceMs = leastPatienceMs;
 
     void save(const QString& name, const ConnectionSpec& spec, const QStringList& passwordCommand = {});
     void write(const QString& name, const QByteArray& text);

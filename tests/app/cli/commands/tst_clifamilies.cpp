@@ -244,7 +244,7 @@ void CliFamiliesTest::watchTakesUpChanges()
                 out += process->readAllStandardOutput();
                 return out.contains(text);
             },
-            30000);
+            leastPatienceMs);
     };
     QVERIFY2(says("lock:first"), out.constData());
     QVERIFY(!out.contains("billing"));

@@ -14,7 +14,7 @@ using namespace lockscope;
 
 namespace {
 
-constexpr int longWait = 30000;
+constexpr int longWait = leastPatienceMs;
 
 bool isOver(qint64 process)
 {

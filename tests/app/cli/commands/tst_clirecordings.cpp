@@ -84,7 +84,7 @@ std::unique_ptr<QProcess> CliRecordingsTest::record(const QString& more)
     // Not QTRY_VERIFY, which checks twice: an earlier recording satisfies this only until the new process appends to
     // it.
     if (more.isEmpty())
-        [&] { QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, 20000)); }();
+        [&] { QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, leastPatienceMs)); }();
     return process;
 }
 
@@ -236,7 +236,7 @@ void CliRecordingsTest::aStoppedProcessReportsAGap()
     const QString rules = m_cli->path(QStringLiteral("alerts.conf"));
     QVERIFY(writeFile(rules, "[rule soon]\nfilter = lock:soon\nfor = 5s\n"));
     const auto recorder = record(QStringLiteral("--alerts --rules %1 --out %2").arg(rules, m_file));
-    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, 20000));
+    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, leastPatienceMs));
     const auto watcher = m_cli->start({ QStringLiteral("watch"), QStringLiteral("--json") });
     QByteArray events;
     QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAll()).contains("lock:there"), 20000);
@@ -246,7 +246,7 @@ void CliRecordingsTest::aStoppedProcessReportsAGap()
     };
     const QDeadlineTimer firing(4500);
     m_cli->ask({ "SET", "lock:soon", "web-5:5:main", "PX", "600000" });
-    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:soon"); }, 20000));
+    QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:soon"); }, leastPatienceMs));
     const bool mayHaveFired = firing.hasExpired(); // on a slow machine
     QString during;
     {

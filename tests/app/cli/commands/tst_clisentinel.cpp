@@ -37,7 +37,7 @@ private:
     QByteArray ask(int server, const QList<QByteArray>& command);
     [[nodiscard]] bool isOnReplica(const QByteArray& key);
 
-    static constexpr int patience = 30000;
+    static constexpr int patience = leastPatienceMs;
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<SentinelFixture> m_sentinels;
 };

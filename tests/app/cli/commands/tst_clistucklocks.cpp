@@ -109,7 +109,7 @@ void CliStuckLocksTest::repeatedLossesAreNotedOnce()
             events += watch->readAllStandardOutput();
             return events.count("left_out") >= 3;
         },
-        30'000));
+        leastPatienceMs));
     watch->terminate();
     QVERIFY(CliFixture::finish(*watch).err.count("were dropped") <= 1);
 }

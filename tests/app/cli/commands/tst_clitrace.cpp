@@ -94,7 +94,8 @@ void CliTraceTest::followsTheCommandsOfOneKey()
     application.tryLock("invoices", heldToken);
     application.run({ "APPEND", "invoices", "PRIVATE" });
     QByteArray live;
-    QVERIFY(QTest::qWaitFor([&] { return (live += process->readAllStandardOutput()).contains("APPEND"); }, 20'000));
+    QVERIFY(QTest::qWaitFor(
+        [&] { return (live += process->readAllStandardOutput()).contains("APPEND"); }, leastPatienceMs));
     process->terminate();
     CliResult result = CliFixture::finish(*process);
     result.out.prepend(live);

@@ -61,7 +61,7 @@ qint64 costOfStalledTrace(ProfileFixture& fixture)
         connections = std::max(connections, traceConnectionMemory(list));
         return !list.contains("name=lockscope-monitor");
     };
-    return QTest::qWaitFor(hasEnded, 30'000) ? connections + fixture.trafficBytes() - trafficBefore : -1;
+    return QTest::qWaitFor(hasEnded, leastPatienceMs) ? connections + fixture.trafficBytes() - trafficBefore : -1;
 }
 
 } // namespace

@@ -79,7 +79,7 @@ QStringList CliWatchTest::eventsUntil(QProcess& process, const QString& key, con
             }
             return !names.isEmpty() && names.last() == last;
         },
-        20000);
+        leastPatienceMs);
     return seen ? names : names << QStringLiteral("(timeout)") << QString::fromUtf8(process.readAllStandardError());
 }
 
@@ -302,7 +302,8 @@ void CliWatchTest::aServerThatFallsSilentIsTold()
     eventsUntil(*process, QStringLiteral("lock:a"), QStringLiteral("found"));
     QByteArray notes;
     const auto isSaid = [&](const char* words) {
-        return QTest::qWaitFor([&] { return (notes += process->readAllStandardError()).contains(words); }, 20000);
+        return QTest::qWaitFor(
+            [&] { return (notes += process->readAllStandardError()).contains(words); }, leastPatienceMs);
     };
     m_cli->server().suspend();
     const bool isTold = isSaid("the server has not replied since");

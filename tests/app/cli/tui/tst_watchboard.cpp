@@ -112,7 +112,7 @@ int WatchBoardTest::waitForAge(Board& board, int seconds)
         lowest = ages.isEmpty() ? -1 : *std::min_element(ages.cbegin(), ages.cend());
         return lowest >= seconds;
     };
-    return QTest::qWaitFor(isReached, 20'000) ? lowest : -1;
+    return QTest::qWaitFor(isReached, leastPatienceMs) ? lowest : -1;
 }
 
 QString WatchBoardTest::onlyEntry()

@@ -27,7 +27,7 @@ private:
     int slotQuestions();
 
     static constexpr int target = 2; // nobody has made it a replica
-    static constexpr int patience = 30000;
+    static constexpr int patience = leastPatienceMs;
     QTemporaryDir m_folder;
     std::unique_ptr<ClusterFixture> m_cluster;
     std::unique_ptr<LiveDeployment> m_deployment;

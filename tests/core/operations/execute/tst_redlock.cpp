@@ -73,7 +73,7 @@ Result<AcquireGrant> RedlockTest::extendHearing(RedlockFixture& quorum, int diss
     link.send({ "PING" }, [&link, &quorum](const Result<ReplyView>&) {
         link.send({ "PING" }, [&quorum](const Result<ReplyView>&) { quorum.server(1).resume(); });
     });
-    if (!QTest::qWaitFor([&answer] { return answer->has_value(); }, 30'000))
+    if (!QTest::qWaitFor([&answer] { return answer->has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Internal, QStringLiteral("the extension never finished"));
     return std::move(**answer);
 }

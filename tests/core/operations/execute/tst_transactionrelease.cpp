@@ -43,7 +43,7 @@ ForceReleaseResult releaseByTransaction(ScriptedServer& server, const ScriptedSe
     Connection connection(server.spec(), std::make_shared<CommandGate>());
     releaseWithTransaction(connection, { "lock:a", FamilyId::None, "a" }, {}, false,
         [&result](ForceReleaseResult outcome) { result = std::move(outcome); });
-    if (!QTest::qWaitFor([&result] { return result.has_value(); }, 30'000))
+    if (!QTest::qWaitFor([&result] { return result.has_value(); }, leastPatienceMs))
         qFatal("the release did not finish");
     return result.value_or(ForceReleaseResult());
 }

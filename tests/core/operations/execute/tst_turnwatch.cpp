@@ -18,13 +18,13 @@ namespace {
 {
     if (!connection.isReady())
         connection.open();
-    if (!QTest::qWaitFor([&connection] { return connection.isReady(); }))
+    if (!QTest::qWaitFor([&connection] { return connection.isReady(); }, leastPatienceMs))
         return false;
 
     // The scripted server would reply to a PING ahead of earlier commands.
     const auto last = std::make_shared<Outcome>();
     connection.send({ "DBSIZE" }, [last](Result<ReplyView> reply) { last->handler()(std::move(reply)); });
-    return QTest::qWaitFor([&last] { return last->calls > 0; }) && !last->error;
+    return QTest::qWaitFor([&last] { return last->calls > 0; }, leastPatienceMs) && !last->error;
 }
 
 } // namespace

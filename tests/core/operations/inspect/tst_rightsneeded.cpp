@@ -66,10 +66,10 @@ Result<ReleaseImpact> RightsNeededTest::assess(const QByteArray& user, const QBy
     LockTarget operations({ &connection });
     connection.open();
     std::optional<Result<ReleaseImpact>> impact;
-    if (!QTest::qWaitFor([&] { return connection.isReady(); }, 20000))
+    if (!QTest::qWaitFor([&] { return connection.isReady(); }, leastPatienceMs))
         return fail(ErrorKind::Timeout);
     operations.assess(key, [&](Result<ReleaseImpact> answer) { impact = std::move(answer); });
-    if (!QTest::qWaitFor([&] { return impact.has_value(); }, 20000))
+    if (!QTest::qWaitFor([&] { return impact.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Timeout);
     return *impact;
 }

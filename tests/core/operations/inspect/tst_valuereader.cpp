@@ -46,7 +46,7 @@ ValuePage ValueReaderTest::read(const ValueRequest& request)
 {
     std::optional<Result<ValuePage>> answer;
     readValue(*m_connection, request, [&](Result<ValuePage> page) { answer = std::move(page); });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }, 20000) || !*answer)
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, leastPatienceMs) || !*answer)
         return {};
     return **answer;
 }

@@ -40,7 +40,7 @@ private:
 
 namespace {
 
-constexpr int patienceMs = 30000;
+constexpr int patienceMs = leastPatienceMs;
 
 FamilyId familyNamed(const char* name) { return FamilyRegistry::instance().byName(name); }
 

@@ -22,7 +22,7 @@ Result<DiscoveryReport> DiscoveryRoundTest::lookAt(const TopologyMap& map, const
     DiscoveryRound round(map, std::make_shared<const CommandGate>(true), {}, options);
     std::optional<Result<DiscoveryReport>> report;
     round.start([&report](Result<DiscoveryReport> result) { report = std::move(result); });
-    if (!QTest::qWaitFor([&report] { return report.has_value(); }, 20000))
+    if (!QTest::qWaitFor([&report] { return report.has_value(); }, leastPatienceMs))
         return fail(ErrorKind::Timeout, QStringLiteral("no report"));
     return std::move(*report);
 }

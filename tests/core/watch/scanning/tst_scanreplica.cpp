@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int patience = 40000;
+constexpr int patience = leastPatienceMs;
 
 /// How often the server has been sent a command.
 qint64 callsOf(GroupFixture& servers, int index, const QByteArray& command)

@@ -213,7 +213,7 @@ void HoldEndingsTest::aFailoverLosesOnlyWhatWasNotReplicated()
     QTRY_VERIFY_WITH_TIMEOUT(m_servers->lock("lock:marker"), endingPatience);
     // Until the watch has sampled the offset: each call of infoCalls() counts, too.
     qint64 calls = infoCalls(*m_servers);
-    QVERIFY(QTest::qWaitFor([&] { return infoCalls(*m_servers) > ++calls; }, endingPatience));
+    QVERIFY(QTest::qWaitFor([&] { return infoCalls(*m_servers) > ++calls; }, leastPatienceMs));
     QTRY_COMPARE_WITH_TIMEOUT(m_servers->run(1, { "DBSIZE" }).number, 3, endingPatience);
     m_servers->run(1, { "REPLICAOF", "NO", "ONE" });
     take("lock:lost");
