@@ -115,11 +115,11 @@ QByteArray SentinelFixture::ask(int index, const QByteArray& command)
 {
     QTcpSocket socket;
     socket.connectToHost(QStringLiteral("127.0.0.1"), m_ports.at(index));
-    if (!socket.waitForConnected(1000))
+    if (!socket.waitForConnected(leastPatienceMs))
         return {};
     socket.write(command + "\r\n");
     QByteArray answer;
-    while (socket.waitForReadyRead(answer.isEmpty() ? 2000 : 50))
+    while (socket.waitForReadyRead(answer.isEmpty() ? leastPatienceMs : 50))
         answer += socket.readAll();
     return answer;
 }
@@ -129,8 +129,9 @@ bool SentinelFixture::waitUntilSettled()
     return QTest::qWaitFor(
         [this] {
             for (int i = 0; i < 3; ++i) {
+                // A Sentinel that was starved for two seconds would otherwise start no failover for thirty.
                 [[maybe_unused]] const QByteArray faster
-                    = ask(i, "SENTINEL DEBUG INFO-PERIOD 300 PING-PERIOD 100 PUBLISH-PERIOD 200");
+                    = ask(i, "SENTINEL DEBUG INFO-PERIOD 300 PING-PERIOD 100 PUBLISH-PERIOD 200 TILT-PERIOD 1000");
                 const QByteArray master = ask(i, "SENTINEL MASTER mymaster");
                 if (!master.contains("num-other-sentinels\r\n$1\r\n2") || !master.contains("num-slaves\r\n$1\r\n1"))
                     return false;

@@ -29,6 +29,8 @@ private Q_SLOTS:
 
 private:
     CliResult run(const QString& arguments);
+    void setDownAfter(int timeMs);
+    void killServer(int index);
     void failOver();
     void awaitNewMaster();
     std::unique_ptr<QProcess> holdLock();
@@ -37,6 +39,7 @@ private:
     QByteArray ask(int server, const QList<QByteArray>& command);
     [[nodiscard]] bool isOnReplica(const QByteArray& key);
 
+    static constexpr int quickDownAfterMs = 600;
     static constexpr int patience = leastPatienceMs;
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<SentinelFixture> m_sentinels;
@@ -47,6 +50,8 @@ void CliSentinelTest::init()
     m_cli = std::make_unique<CliFixture>(cliPath());
     m_sentinels = std::make_unique<SentinelFixture>();
     QVERIFY(m_sentinels->waitUntilSettled());
+    // Until the test kills a server, the Sentinels must not take a starved one for dead.
+    setDownAfter(600'000);
     // The one that was asked first is not there; the others know the rest.
     m_cli->setEnvironment(QStringLiteral("LOCKSCOPE_URI"),
         QStringLiteral("redis-sentinel://127.0.0.1:%1,127.0.0.1:%2,127.0.0.1:%3/0?master=mymaster")
@@ -67,9 +72,21 @@ QByteArray CliSentinelTest::ask(int server, const QList<QByteArray>& command)
 
 bool CliSentinelTest::isOnReplica(const QByteArray& key) { return ask(1, { "EXISTS", key }) == "1"; }
 
+void CliSentinelTest::setDownAfter(int timeMs)
+{
+    for (const int sentinel : { 0, 1, 2 })
+        m_sentinels->ask(sentinel, "SENTINEL SET mymaster down-after-milliseconds " + QByteArray::number(timeMs));
+}
+
+void CliSentinelTest::killServer(int index)
+{
+    m_sentinels->servers().server(index).kill();
+    setDownAfter(quickDownAfterMs);
+}
+
 void CliSentinelTest::failOver()
 {
-    m_sentinels->servers().server(0).kill();
+    killServer(0);
     awaitNewMaster();
 }
 
@@ -136,9 +153,11 @@ void CliSentinelTest::aFailoverIsFollowed()
 void CliSentinelTest::whatWasEndedComesBackAfterAFailover()
 {
     ask(0, { "SET", "lock:theirs", "their-token", "PX", "600000" });
+    QTRY_VERIFY(isOnReplica("lock:theirs"));
     const CliResult ended = run(QStringLiteral("force-release lock:theirs --any-token --reason r --yes --json"));
     QVERIFY2(ended.status == 0, ended.err.constData());
     const int id = ended.json()[QStringLiteral("results")][0][QStringLiteral("audit_id")].toInt();
+    QTRY_VERIFY(!isOnReplica("lock:theirs")); // or the failover would bring the lock back by itself
     failOver();
     if (QTest::currentTestFailed())
         return;
@@ -181,7 +200,7 @@ void CliSentinelTest::scansOnTheReplica()
     QVERIFY2(watched.err.contains(onReplica), watched.err.constData());
     QVERIFY(!ask(0, { "INFO", "commandstats" }).contains("cmdstat_scan"));
     // Without it the master bears the list, and says why.
-    m_sentinels->servers().server(1).kill();
+    killServer(1);
     QTRY_VERIFY_WITH_TIMEOUT(!ask(0, { "INFO", "replication" }).contains("state=online"), patience);
     const CliResult alone = run(QStringLiteral("list"));
     QVERIFY2(alone.status == 0 && alone.err.contains("MASTER: "), alone.err.constData());
@@ -203,7 +222,7 @@ void CliSentinelTest::aReleaseWithinAFailoverReachesTheNewMaster()
 {
     const auto process = holdLock();
     QVERIFY(process);
-    m_sentinels->servers().server(0).kill();
+    killServer(0);
     process->write("\n");
     const CliResult result = CliFixture::finish(*process);
     QVERIFY2(result.status == 7 && result.err.isEmpty(), result.err.constData());
@@ -222,6 +241,7 @@ void CliSentinelTest::killMasterBetweenCommandsOf(const QProcess& process)
     ask(0, { "PING" });
     m_sentinels->servers().server(0).kill();
     ::kill(pid_t(process.processId()), SIGCONT);
+    setDownAfter(quickDownAfterMs);
 }
 
 void CliSentinelTest::aFailoverDuringABatchLosesNoRelease()
