@@ -23,7 +23,7 @@ lockscope_quick_set(tst_cliadaptererrors EXCEPT aFailureEndsTheRunWithTheAdapter
     theCheckExplainsProtocolMistakes:...)
 lockscope_quick_set(tst_cliadapterfaults EXCEPT anExpiryTimeInTheValueIsNoHabit)
 lockscope_quick_set(tst_cliadapters EXCEPT theBrokenAdapterIsCaughtAndItsHabitNamed expectSetsTheExitCode delaysCreateNoOverlap
-    aStalledRunIsNotAPass aRunWithoutAGrantIsNotAPass:...)
+    aRunWithoutAGrantIsNotAPass:...)
 lockscope_quick_set(tst_clialertrules EXCEPT usualHoldSurvivesARestart onlyTheDeadWatchdogIsReported
     leaseThatExpiresUnderItsHolderIsReported waitersAreCountedBeyondTheOldestLocks oneLostLockIsReported:...)
 lockscope_quick_set(tst_clialerts EXCEPT killedWorkerIsOneNoticeThatOutlivesARestart silenceHasAnEndAndAReason rulesAreReadAgain
@@ -95,13 +95,14 @@ lockscope_quick_set(tst_clirandomtokens EXCEPT aLoneSecretIsNeitherPrintedNorRel
     aKnownLockIsNoPermanentClaim)
 lockscope_quick_set(tst_clirecordings EXCEPT aKillCostsAMomentAtMost recordingAsksTheServerNothingMore aSignalEndsTheReading
     anOperatorIsNotTheHolder anUnreadableLockIsNotStillHeld:... aStoppedProcessReportsAGap)
+lockscope_quick_set(tst_cliredlock EXCEPT aCommandSurvivesOneMasterAndEndsWithTwo)
 lockscope_quick_set(tst_cliroom EXCEPT pollingIsReportedOnceWithItsRemedy)
 lockscope_quick_set(tst_clisafewrites EXCEPT productionStaysProductionByItsAddress aBareTokenCanBeSelected:...)
 lockscope_quick_set(tst_cliscanning EXCEPT samplingIsReportedAndDeepReadsEverything bulkReleaseNeverSamples)
 lockscope_quick_set(tst_cliscansplit EXCEPT noLockIsMissedWhateverTheCursors someScansStaySequential:...
     phpSessionsAreSampledButMagentoLocksAreFound:...)
-lockscope_quick_set(tst_clisentinel EXCEPT everyOperationGoesToTheMaster aReleaseDuringAFailoverIsReported aFailoverIsFollowed
-    aFailoverDuringABatchLosesNoRelease)
+lockscope_quick_set(tst_clisentinel EXCEPT aReleaseDuringAFailoverIsReported aFailoverIsFollowed aFailoverDuringABatchLosesNoRelease
+    whatWasEndedComesBackAfterAFailover aCommandHoldsItsLockThroughAFailover anAcquireWaitsThroughAFailover)
 lockscope_quick_set(tst_cliservercopies EXCEPT undoRefusesAnEarlierCopy:... undoRefusesALaterCopy:... aCopyHasItsOwnProblems:...
     aHoldInABackupProvesNoRestart aCopyPages:... aProvenFailoverKeepsHistoryAndUndo aSentinelFailoverKeepsHistoryAndUndo
     aClusterFailoverKeepsHistoryAndUndo)
@@ -138,7 +139,7 @@ lockscope_quick_set(tst_releaseinvariants EXCEPT bulkSelectionSamplesLikeList tt
 lockscope_quick_set(tst_releasescope EXCEPT renewedValueIsTheSameHold:... allCopiesOfALockAreReleased:...)
 lockscope_quick_set(tst_releasequestions ONLY warningsStandAboveOneQuestion aKeyIsAWholeCommand theResultPrecedesTheNextHolder)
 lockscope_quick_set(tst_repeatedtokens EXCEPT laterHoldSurvivesAtEveryPosition laterHoldSurvivesAFailover
-    laterHoldSurvivesAMovedSlot)
+    laterHoldSurvivesAMovedSlot guardSaysThatItMayHaveMissedAWrite:... terminalUiAsksAboutEachLaterHold)
 lockscope_quick_set(tst_watchboard EXCEPT coloursAreLeftOut:... onlyWhatChangedIsSent)
 
 # The core.
@@ -187,6 +188,7 @@ lockscope_quick_set(tst_tracecoverage EXCEPT decoratedCapturesEqualCleanOnes fol
     followsASentinelAndAdmitsReplicaAndFailover)
 lockscope_quick_set(tst_tracemodel EXCEPT liveFieldLockAndFreeSession)
 lockscope_quick_set(tst_tracetopologies EXCEPT clusterOverTls)
+lockscope_quick_set(tst_watchengine EXCEPT batchedReadsSeeEveryHolder:...)
 lockscope_quick_set(tst_watchload EXCEPT atRestItIsLeftInPeace:... whatMayBeALockStaysCounted)
 lockscope_quick_set(tst_watchsync EXCEPT everyChangeHasArrived:...)
 lockscope_quick_set(tst_writefaults EXCEPT replacedMaster:... aLostAcquisitionAndAFailover:... anEndlessFailoverLeavesNoLock lostReply
@@ -197,7 +199,7 @@ lockscope_quick_set(tst_writefaults EXCEPT replacedMaster:... aLostAcquisitionAn
 lockscope_quick_set(tst_acl EXCEPT everyGrantIsNeeded)
 lockscope_quick_set(tst_aclactions EXCEPT readsAndDiagnoses usesOwnLocks actsOnOtherLocks)
 lockscope_quick_set(tst_adviceproperty ONLY)
-lockscope_quick_set(tst_announcements EXCEPT nobodyIsAdvisedToUndoATakeOver:... everyTopologyDeliversOnce:...)
+lockscope_quick_set(tst_announcements EXCEPT nobodyIsAdvisedToUndoATakeOver:...)
 lockscope_quick_set(tst_historytruth EXCEPT onLoopbackNothingIsMisreported throughFaultsNothingIsMisreported)
 lockscope_quick_set(tst_incidenthistory EXCEPT incidentOutlivesTheProblem)
 lockscope_quick_set(tst_jobrecords EXCEPT anArqJobIsComparedOnlyWithItsKind)
