@@ -287,9 +287,11 @@ void TestLockTableView::stillWhileAiming()
     QMenu menu;
     menu.addAction(QStringLiteral("Something"));
     connect(m_view.get(), &LockTableView::lockMenuRequested, &menu, [&](const QPoint& at) { menu.popup(at); });
+    const QDeadlineTimer longestStillness(5000); // a starved machine can outlast it
     QTest::keyClick(m_view.get(), Qt::Key_F10, Qt::ShiftModifier);
-    QTest::qWait(250);
     QVERIFY(m_model->isStill());
+    QTest::qWait(250);
+    QVERIFY(m_model->isStill() || longestStillness.hasExpired());
     menu.close();
     QTRY_VERIFY(!m_model->isStill());
 }

@@ -55,7 +55,7 @@ private:
 
 void CliAcquireTest::printsTokenAndValidity()
 {
-    const CliResult json = run(QStringLiteral("acquire lock:a --ttl 20s --json"));
+    const CliResult json = run(QStringLiteral("acquire lock:a --ttl 600s --json"));
     QCOMPARE(json.status, 0);
     const QByteArray token = json.json().value(QLatin1StringView("token")).toString().toLatin1();
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), token);
@@ -67,9 +67,9 @@ void CliAcquireTest::printsTokenAndValidity()
     const CliResult refused = run(QStringLiteral("acquire lock:a"));
     const QByteArray holder = "held by " + token.left(token.lastIndexOf(':')) + ", for ";
     QVERIFY2(refused.err.contains(holder), refused.err.constData());
-    QCOMPARE(json.json().value(QLatin1StringView("ttl_ms")).toInt(), 20000);
+    QCOMPARE(json.json().value(QLatin1StringView("ttl_ms")).toInt(), 600'000);
     const int validity = json.json().value(QLatin1StringView("validity_ms")).toInt();
-    QVERIFY(validity > 10000 && validity < 20000);
+    QVERIFY(validity > 300'000 && validity < 600'000);
     QVERIFY(json.json().value(QLatin1StringView("fence")).isNull());
     const CliResult text = run(QStringLiteral("acquire lock:b --token mine"));
     QCOMPARE(text.status, 0);

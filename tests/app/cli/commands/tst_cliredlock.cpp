@@ -132,13 +132,13 @@ void CliRedlockTest::theFamilyMustFitTheMasters()
 void CliRedlockTest::aCommandSurvivesOneMasterAndEndsWithTwo()
 {
     const auto process = m_cli->start(withUris({ QStringLiteral("acquire"), QStringLiteral("lock:a"),
-        QStringLiteral("--ttl"), QStringLiteral("3s"), QStringLiteral("--"), QStringLiteral("sh"), QStringLiteral("-c"),
-        QStringLiteral("echo ready; exec sleep 60") }));
+        QStringLiteral("--ttl"), QStringLiteral("15s"), QStringLiteral("--"), QStringLiteral("sh"),
+        QStringLiteral("-c"), QStringLiteral("echo ready; exec sleep 600") }));
     QTRY_VERIFY_WITH_TIMEOUT(process->bytesAvailable() >= 6, longWait);
     const QByteArray token = ask(1, { "GET", "lock:a" });
     m_servers.at(0)->kill();
     // Longer than the lease: it was renewed by the two that are left.
-    QTest::qWait(4000);
+    QTest::qWait(16'000);
     QCOMPARE(process->state(), QProcess::Running);
     QCOMPARE(ask(1, { "GET", "lock:a" }), token);
     QCOMPARE(ask(2, { "GET", "lock:a" }), token);

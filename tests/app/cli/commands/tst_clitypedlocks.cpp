@@ -147,7 +147,8 @@ void CliTypedLocksTest::tokensOfFiles()
     file.close();
     const QStringList given { QStringLiteral("lock:a"), QStringLiteral("--token-file"), path };
     QCOMPARE(
-        run(QStringList { QStringLiteral("extend"), QStringLiteral("--ttl"), QStringLiteral("9s") } + given).status, 0);
+        run(QStringList { QStringLiteral("extend"), QStringLiteral("--ttl"), QStringLiteral("900s") } + given).status,
+        0);
     QCOMPARE(run(QStringList { QStringLiteral("release") } + given).status, 0);
     // It can also be taken again with it.
     QCOMPARE(run(QStringList { QStringLiteral("acquire") } + given).status, 0);
