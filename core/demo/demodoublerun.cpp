@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/demodoublerun.h"
 
+#include <QPointer>
 #include <QUuid>
 
 namespace lockscope {
@@ -39,15 +40,30 @@ void DemoDoubleRun::step()
         for (Connection* server : servers)
             server->send(Command(words), [](const Result<ReplyView>&) {});
     };
-    const int step = ++m_steps % DoubleRunPeriod;
+    // On a busy machine, the first worker's lease can begin late, and so end late.
+    const bool isSecondWaiting = m_steps % DoubleRunPeriod == SecondWorkerAcquires && !m_hasSecondAcquired;
+    m_steps += isSecondWaiting ? 0 : 1;
+
+    const int step = m_steps % DoubleRunPeriod;
     if (step == FirstWorkerAcquires) {
+        m_hasSecondAcquired = false;
         m_secondToken = QUuid::createUuid().toByteArray(QUuid::Id128);
         send(m_first, { "SET", doubleRunKey, QUuid::createUuid().toByteArray(QUuid::Id128), "NX", "PX", "3000" });
     } else if (step >= SecondWorkerArrives && step <= SecondWorkerAcquires) {
-        send(m_second, { "SET", doubleRunKey, m_secondToken, "NX", "PX", "3000" });
+        attemptAsSecondWorker();
     } else if (step == FirstWorkerFinishes || step == SecondWorkerFinishes) {
         send(step == FirstWorkerFinishes ? m_first : m_second, { "DEL", doubleRunKey });
     }
+}
+
+void DemoDoubleRun::attemptAsSecondWorker()
+{
+    const auto noteReply = [self = QPointer(this)](const Result<ReplyView>& reply) {
+        if (self && reply && reply->hasBytes())
+            self->m_hasSecondAcquired = true;
+    };
+    for (Connection* server : m_second)
+        server->send({ "SET", doubleRunKey, m_secondToken, "NX", "PX", "3000" }, noteReply);
 }
 
 } // namespace lockscope

@@ -20,12 +20,14 @@ public:
 
 private:
     void step();
+    void attemptAsSecondWorker();
 
     const QList<Connection*> m_first;
     const QList<Connection*> m_second;
     QByteArray m_secondToken;
     QTimer m_timer;
     int m_steps = 0;
+    bool m_hasSecondAcquired = false; // in the present run
 };
 
 } // namespace lockscope
