@@ -12,14 +12,19 @@ namespace lockscope {
 
 struct SavedConnections;
 
-using FoundMasters = Result<QList<ConnectionSpec>>;
+/// The name of a saved production connection; empty if there is none.
+using FoundProduction = Result<QString>;
 
-/// Whether `servers` lead to masters at other addresses, which a saved production connection may have.
+/// Whether `servers` may have other addresses that a saved production connection has.
 [[nodiscard]] bool mayLeadToProduction(const QList<ConnectionSpec>& servers, const SavedConnections& book);
+/// Whether `servers` are Sentinels or Cluster nodes, which must be asked for their masters.
+[[nodiscard]] bool hasIndirectMasters(const QList<ConnectionSpec>& servers);
 
-/// Asks the Sentinels or the Cluster nodes of `servers` for their masters; reads only. Runs in the thread of `owner`,
-/// whose destruction cancels the future. Errors: why the masters are still unknown after `timeout`.
-[[nodiscard]] QFuture<FoundMasters> lookUpMasters(
-    const QList<ConnectionSpec>& servers, Milliseconds timeout, QObject* owner);
+/// Asks the masters of `servers` for their other addresses, and for those of their replication partners and cluster
+/// nodes, and looks for these in `book`; reads only. Saved Sentinels are asked only about a server that a Sentinel may
+/// watch, without credentials, and for at most a second. Runs in the thread of `owner`, whose destruction cancels the
+/// future. Errors: why the masters are unknown, or why none has replied, after `timeout`.
+[[nodiscard]] QFuture<FoundProduction> lookUpProduction(
+    const QList<ConnectionSpec>& servers, const SavedConnections& book, Milliseconds timeout, QObject* owner);
 
 } // namespace lockscope

@@ -125,6 +125,9 @@ Status EngineWorker::startServers()
         return fail(made.error());
     m_topology = std::move(*made);
     connect(m_topology.get(), &ServerTopology::changed, this, &EngineWorker::mastersChanged);
+    // Standalone servers are known from the start, and never change.
+    if (m_topology->map().isKnown())
+        Q_EMIT mastersChanged();
     // Also where it cannot be known: whoever waits is told why.
     connect(m_topology.get(), &ServerTopology::changed, this, &EngineWorker::onTopologyKnown);
     connect(m_topology.get(), &ServerTopology::errorChanged, this, &EngineWorker::onTopologyKnown);

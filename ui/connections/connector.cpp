@@ -143,28 +143,32 @@ void Connector::adopt(std::unique_ptr<Deployment> deployment)
 {
     m_session.setDeployment(deployment.get());
     m_deployment = std::move(deployment);
+    m_areMastersKnown = false;
     if (!m_deployment)
         return;
     connect(m_deployment.get(), &Deployment::failed, this, &Connector::followOrFail);
-    connect(m_deployment.get(), &Deployment::mastersChanged, this, [this] { protectSavedMasters(); });
+    connect(m_deployment.get(), &Deployment::mastersChanged, this, [this] {
+        m_areMastersKnown = true;
+        protectSavedMasters();
+    });
 }
 
 void Connector::protectSavedMasters()
 {
     const Result<SavedConnections> saved = m_options.book.load();
-    if (!m_deployment || m_choice.environment == Environment::Production || keepsOwnEnvironment(m_choice) || !saved
+    if (!m_areMastersKnown || m_choice.environment == Environment::Production || keepsOwnEnvironment(m_choice) || !saved
         || !mayLeadToProduction(m_choice.masters(), *saved))
         return;
 
     static constexpr Milliseconds patience { 5000 };
     const QPointer<Deployment> asked = m_deployment.get();
-    onFinished(lookUpMasters(m_choice.masters(), patience, asked.data()), this,
-        [this, asked, book = *saved](const FoundMasters& masters) {
+    onFinished(lookUpProduction(m_choice.masters(), *saved, patience, asked.data()), this,
+        [this, asked](const FoundProduction& found) {
             if (!asked || asked.data() != m_deployment.get())
                 return;
-            if (!masters && masters.error().kind != ErrorKind::Authentication)
+            if (!found && found.error().kind != ErrorKind::Authentication)
                 QTimer::singleShot(patience, asked.data(), [this] { protectSavedMasters(); });
-            else if (masters && savedProductionFor(*masters, book))
+            else if (found && !found->isEmpty())
                 protect();
         });
 }

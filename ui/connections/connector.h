@@ -61,7 +61,7 @@ Q_SIGNALS:
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
     [[nodiscard]] bool isSavedAsProduction(const ConnectionChoice& choice) const;
-    void protectSavedMasters(); ///< those behind a Sentinel or a cluster node
+    void protectSavedMasters(); ///< those that are saved by another address
     void connectAfterKubectl();
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
@@ -76,6 +76,7 @@ private:
     QWidget* m_window;
     ConnectionChoice m_choice;
     bool m_hasSentinelRefused = false; ///< the last failure: typed credentials are for the Sentinels
+    bool m_areMastersKnown = false; ///< to the current deployment
     int m_verifyRate;
     std::unique_ptr<Deployment> m_deployment;
     std::unique_ptr<QObject> m_preparation; ///< owns the kubectl that the current choice waits for

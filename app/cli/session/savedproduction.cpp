@@ -22,9 +22,9 @@ bool namesItsEnvironment(const Invocation& invocation, const SavedConnections& b
     return named && named->environment != Environment::Unspecified;
 }
 
-void treatAsSaved(Invocation& invocation, const SavedConnection& production)
+void treatAsSaved(Invocation& invocation, const QString& name)
 {
-    invocation.savedProduction = cleanLine(production.name);
+    invocation.savedProduction = cleanLine(name);
     if (invocation.savedProductionUse == SavedProductionUse::Apply)
         invocation.deployment.environment = Environment::Production;
 }
@@ -52,11 +52,17 @@ Status lookForSavedMasters(Session& session, Invocation& invocation)
     if (!book || !mayLeadToProduction(deployment.specs, *book) || namesItsEnvironment(invocation, *book))
         return {};
 
-    const FoundMasters masters = session.await(lookUpMasters(deployment.specs, deployment.timeout, &session));
-    if (!masters)
-        return fail(masters.error());
-    if (const SavedConnection* saved = savedProductionFor(*masters, *book))
-        treatAsSaved(invocation, *saved);
+    const FoundProduction found
+        = session.await(lookUpProduction(deployment.specs, *book, deployment.timeout, &session));
+    if (found && !found->isEmpty())
+        treatAsSaved(invocation, *found);
+    if (found)
+        return {};
+
+    // A server that refuses this connection also refuses that of the command, which explains it better.
+    const ErrorKind kind = found.error().kind;
+    if (hasIndirectMasters(deployment.specs) || kind == ErrorKind::Timeout || kind == ErrorKind::Cancelled)
+        return fail(found.error());
     return {};
 }
 
@@ -72,7 +78,7 @@ void applySavedProduction(Invocation& invocation)
 
     const QList<ConnectionSpec>& specs = invocation.deployment.specs;
     if (const SavedConnection* saved = book ? savedProductionFor(specs, *book) : nullptr)
-        treatAsSaved(invocation, *saved);
+        treatAsSaved(invocation, saved->name);
     else if (const Status known = checkProductionIsKnown(specs, book); !known)
         treatAsUnknown(invocation, known.error());
 }

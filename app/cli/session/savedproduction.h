@@ -16,9 +16,9 @@ class Session;
 /// Looks for the addressed server among the saved connections, and follows Invocation::savedProductionUse. Call it
 /// again whenever the address changes. --environment overrides it, and so does the named connection's own environment.
 void applySavedProduction(Invocation& invocation);
-/// The same for the masters behind a Sentinel or Cluster address, if the command can write. Call it before the command
-/// runs. Errors: why those masters are unknown, if a saved production connection could be among them; and those of
-/// checkProductionConsent().
+/// The same for the server's other addresses (see lookUpProduction()), if the command can write. Call it before the
+/// command runs. Errors: why those addresses are unknown, if a saved production connection could have one of them; and
+/// those of checkProductionConsent().
 [[nodiscard]] Status applySavedMasters(Session& session, Invocation& invocation);
 /// Errors: Invocation::unknownProduction for a command that writes; Usage for --enable-notifications without --arm.
 [[nodiscard]] Status checkProductionConsent(const Invocation& invocation);

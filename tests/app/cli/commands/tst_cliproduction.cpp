@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/clusterfixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testfiles.h"
 
 #include <QJsonArray>
+#include <QTcpServer>
 #include <QTest>
 
 using namespace lockscope;
@@ -16,6 +18,9 @@ class CliProductionTest : public QObject {
 private Q_SLOTS:
     void init();
     void ownWritesNeedArming();
+    void aSocketAndAPortAreOneServer();
+    void aSavedReplicaProtectsItsCluster();
+    void aSavedSentinelIsNotAskedAboutAnUnwatchedServer();
     void notificationsNeedArming_data();
     void notificationsNeedArming();
     void everyCommandAcceptsArm();
@@ -63,6 +68,53 @@ void CliProductionTest::ownWritesNeedArming()
 
     QCOMPARE(run("acquire lock:b --arm").status, 0);
     QCOMPARE(ask("EXISTS lock:b"), "1");
+}
+
+void CliProductionTest::aSocketAndAPortAreOneServer()
+{
+    SandboxServer::Options options;
+    options.tcp = true;
+    for (const bool savesSocket : { false, true }) {
+        const auto server = SandboxServer::start(options);
+        QVERIFY(server);
+        const QByteArray socket = "unix://" + (*server)->socketPath().toUtf8();
+        const QByteArray port = "redis://127.0.0.1:" + QByteArray::number((*server)->port());
+        const QByteArray name = savesSocket ? "by-socket" : "by-port";
+        const QByteArray acquire = "acquire lock:b --uri " + (savesSocket ? port : socket);
+        const QByteArray save = "connections add " + name + " --environment production --uri ";
+        QCOMPARE(run(save + (savesSocket ? socket : port)).status, 0);
+
+        const CliResult refused = run(acquire);
+        QVERIFY2(refused.status == 3 && refused.err.contains(name), refused.err.constData());
+        QCOMPARE(run(acquire + " --arm").status, 0);
+    }
+}
+
+void CliProductionTest::aSavedReplicaProtectsItsCluster()
+{
+    ClusterFixture cluster(3, true);
+    QVERIFY(cluster.waitUntilOk());
+    const QByteArray replica = cluster.nameOf(5).toUtf8();
+    QCOMPARE(run("connections add shards --environment production --uri redis://" + replica).status, 0);
+
+    for (const int node : { 0, 3 }) {
+        const CliResult refused = run("acquire lock:b --uri redis://" + cluster.nameOf(node).toUtf8());
+        QVERIFY2(refused.status == 3 && refused.err.contains("'shards'"), refused.err.constData());
+    }
+}
+
+void CliProductionTest::aSavedSentinelIsNotAskedAboutAnUnwatchedServer()
+{
+    QTcpServer sentinel;
+    QVERIFY(sentinel.listen(QHostAddress::LocalHost));
+    const QByteArray address
+        = "redis-sentinel://127.0.0.1:" + QByteArray::number(sentinel.serverPort()) + "/?master=mymaster";
+    QCOMPARE(run("connections add silent --environment production --uri " + address).status, 0);
+    const auto other = SandboxServer::start();
+    QVERIFY(other);
+
+    QCOMPARE(run("acquire lock:b --uri unix://" + (*other)->socketPath().toUtf8()).status, 0);
+    QVERIFY(!sentinel.waitForNewConnection(0));
 }
 
 void CliProductionTest::notificationsNeedArming_data()

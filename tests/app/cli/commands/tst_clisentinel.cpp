@@ -26,6 +26,7 @@ private Q_SLOTS:
     void anAcquireWaitsThroughAFailover();
     void scansOnTheReplica();
     void aMasterSavedAsProductionStaysSo();
+    void aSavedSentinelProtectsItsServers();
 
 private:
     CliResult run(const QString& arguments);
@@ -327,6 +328,19 @@ void CliSentinelTest::aMasterSavedAsProductionStaysSo()
         QVERIFY2(
             run(QString::fromLatin1(command) + QStringLiteral(" --uri ") + sentinel).err.contains("'orders'"), command);
     QCOMPARE(run(force + QStringLiteral(" --arm")).status, 0);
+}
+
+void CliSentinelTest::aSavedSentinelProtectsItsServers()
+{
+    m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
+    const QString sentinel = m_cli->environment().value(QStringLiteral("LOCKSCOPE_URI"));
+    QCOMPARE(run(QStringLiteral("connections add orders --environment production --uri ") + sentinel).status, 0);
+
+    for (const int server : { 0, 1 }) {
+        const QString address = m_sentinels->servers().server(server).tcpSpec().endpoint().text();
+        const CliResult refused = run(QStringLiteral("acquire lock:b --uri redis://") + address);
+        QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
+    }
 }
 
 QTEST_GUILESS_MAIN(CliSentinelTest)
