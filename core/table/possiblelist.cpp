@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "families/selectedkey.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -23,6 +24,11 @@ bool passesFilter(const PossibleLock& key, const LockFilter& filter, SteadyTime 
 }
 
 } // namespace
+
+bool listsOnlySelectedKeys(const QList<PossibleLock>& sample)
+{
+    return std::ranges::any_of(sample, [](const PossibleLock& key) { return key.hold && isOnlySelected(*key.hold); });
+}
 
 QList<PossibleLock> filteredPossibleLocks(const QList<PossibleLock>& sample, const LockFilter& filter, SteadyTime now)
 {

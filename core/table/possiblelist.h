@@ -8,6 +8,8 @@
 
 namespace lockscope {
 
+/// Whether the list has rows that only a pattern selects. Its size is then not the number of locks.
+[[nodiscard]] bool listsOnlySelectedKeys(const QList<PossibleLock>& sample);
 /// The keys of `sample` that pass the filter, in their order.
 [[nodiscard]] QList<PossibleLock> filteredPossibleLocks(
     const QList<PossibleLock>& sample, const LockFilter& filter, SteadyTime now);

@@ -5,10 +5,14 @@
 
 namespace lockscope {
 
+bool mayStoreSecret(const LockRecord& lock) { return isPossible(lock) && mayNameSecret(lock.key); }
+
+bool mayStoreSecret(const LockEvent& event) { return event.isOfPossibleLock && mayNameSecret(event.key); }
+
 void hidePossibleSecrets(std::vector<SharedLock>& locks)
 {
     for (SharedLock& lock : locks) {
-        if (!isPossible(*lock) || !mayNameSecret(lock->key))
+        if (!mayStoreSecret(*lock))
             continue;
 
         LockRecord hidden = *lock;
@@ -23,7 +27,7 @@ void hidePossibleSecrets(std::vector<SharedLock>& locks)
 void hidePossibleSecrets(std::vector<LockEvent>& events)
 {
     for (LockEvent& event : events) {
-        if (!event.isOfPossibleLock || !mayNameSecret(event.key))
+        if (!mayStoreSecret(event))
             continue;
 
         event.token.clear();

@@ -3,9 +3,11 @@
 
 #include "base/durationtext.h"
 #include "common/locktext.h"
+#include "common/presentation.h"
 #include "common/style/icons.h"
 #include "common/widgets/plaintip.h"
 #include "locks/holdend.h"
+#include "table/secretpossible.h"
 
 #include <QFont>
 
@@ -84,13 +86,16 @@ QString eventTip(const LockEvent& event)
     QStringList lines { event.forcedBy.isEmpty() ? sourceText(event.source) : forcedByText(event) };
     if (!event.certain)
         lines += doubtText(event);
-    const QString token = tokenText(event.token, activityKeyCharacters);
+    const auto shown = [&event](const QByteArray& value) {
+        return mayStoreSecret(event) && !value.isEmpty() ? Presentation::word()
+                                                         : tokenText(value, activityKeyCharacters);
+    };
+    const QString token = shown(event.token);
     if (event.kind == LockEventKind::Gap)
         lines += ActivityModel::tr("events that occurred after %1 may be missing; all locks were rescanned")
                      .arg(wallTimeText(event.sinceMs));
     else if (event.kind == LockEventKind::HolderChanged)
-        lines
-            += ActivityModel::tr("%1, previously %2").arg(token, tokenText(event.previousToken, activityKeyCharacters));
+        lines += ActivityModel::tr("%1, previously %2").arg(token, shown(event.previousToken));
     else
         lines += token;
     return lines.join(u'\n');

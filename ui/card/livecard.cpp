@@ -5,6 +5,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/traceadvice.h"
+#include "table/secretpossible.h"
 
 namespace lockscope {
 
@@ -87,7 +88,10 @@ void LiveCard::showCard(const LockCard& card, const LockSubject& target)
 
 CardContext LiveCard::contextFor(Disclosure wanted)
 {
-    const Disclosure disclosure = Presentation::isOn() ? Disclosure::Nothing : wanted;
+    const auto isSecret = [](const auto& lock) { return lock.hold && mayStoreSecret(*lock.hold); };
+    const bool isSecretKey = m_source.key && m_source.key->lock && mayStoreSecret(*m_source.key->lock);
+    const bool hasSecret = isSecretKey || (!isLarge() && std::ranges::any_of(m_source.target.locks, isSecret));
+    const Disclosure disclosure = Presentation::isOn() || hasSecret ? Disclosure::Nothing : wanted;
     return { .now = m_source.followsShownTime ? m_session.clock().now() : steadyNow(),
         .disclosure = disclosure,
         .report = &m_session.trace().problems().diagnosis(),

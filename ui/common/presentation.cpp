@@ -2,8 +2,7 @@
 #include "common/presentation.h"
 
 #include "locks/evidence/holdevidence.h"
-#include "locks/names/secretname.h"
-#include "locks/verdict.h"
+#include "table/secretpossible.h"
 
 #include <memory>
 
@@ -25,8 +24,7 @@ QString Presentation::word() { return tr("hidden"); }
 
 LockRecord presentable(const LockRecord& lock)
 {
-    const bool mayStoreSecret = isPossible(lock) && mayNameSecret(lock.key);
-    if (!Presentation::isOn() && !mayStoreSecret)
+    if (!Presentation::isOn() && !mayStoreSecret(lock))
         return lock;
     const QByteArray word = Presentation::word().toUtf8();
     LockRecord shown = lock;

@@ -402,7 +402,7 @@ CardSource LockDetailsPanel::lockSource() const
                                          : lockCard(hold, context);
         if (isOfShownTime())
             card.evidence += watchEvidence(presentable(*hold), m_session.shownStatus(), context.now);
-        if (m_look && !m_session.past() && !Presentation::isOn())
+        if (m_look && !m_session.past() && context.disclosure != Disclosure::Nothing)
             card.evidence += inspectionEvidence(*hold, *m_look, context.now);
         return card;
     };

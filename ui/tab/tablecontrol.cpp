@@ -12,7 +12,6 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/search/filtersearch.h"
-#include "families/selectedkey.h"
 #include "locks/status/health.h"
 #include "locks/verdict.h"
 #include "locktable/emptytext.h"
@@ -28,6 +27,7 @@
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
 #include "table/holdermatch.h"
+#include "table/possiblelist.h"
 
 #include <QBoxLayout>
 #include <QLineEdit>
@@ -441,9 +441,7 @@ void TableControl::showCounts()
 
     // The total changes with every brief hold, and would contradict their snapshot.
     const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;
-    const bool listsPossibleLocks = std::ranges::any_of(
-        status.possibleSample, [](const PossibleLock& key) { return key.hold && isOnlySelected(*key.hold); });
-    if (!listsPossibleLocks) {
+    if (!listsOnlySelectedKeys(status.possibleSample)) {
         m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->totalCount(), picture);
         return;
     }

@@ -9,6 +9,7 @@
 #include "connections/savedconnections.h"
 #include "deployment/alertwatch.h"
 #include "locktable/locktablemodel.h"
+#include "table/possiblelist.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -63,9 +64,11 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     summary.environment = choice.environment;
     summary.health = healthOf(session.status());
     const bool isLive = summary.health == TabHealth::Live;
+    const WatchStatus& status = session.status();
+    const qsizetype locks = listsOnlySelectedKeys(status.possibleSample) ? qsizetype(status.locks) : model.totalCount();
     // The model holds the past while the tab shows it, and 0 is no useful lower bound.
-    if (isCurrent(summary.health) && !session.past() && (isLive || model.totalCount() > 0))
-        summary.locks = model.totalCount();
+    if (isCurrent(summary.health) && !session.past() && (isLive || locks > 0))
+        summary.locks = locks;
     summary.tally = session.trace().tally();
     if (alerts.firingCount() > 0 || (isLive && !alerts.isBlind()))
         summary.alerts = alerts.firingCount();

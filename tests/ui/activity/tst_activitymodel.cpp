@@ -11,6 +11,7 @@ class ActivityModelTest final : public QObject {
 private Q_SLOTS:
     void showsTheNewestEventsOfOneLock();
     void gapsConcernEveryLock();
+    void aPossibleSecretIsWithheld();
     void tokensAreEscaped();
 
 private:
@@ -56,6 +57,22 @@ void ActivityModelTest::gapsConcernEveryLock()
     QCOMPARE(model.rowCount(), 0);
     model.setFilter({ "lock:a" });
     QVERIFY(tipOf(model).contains(u"missing"));
+}
+
+void ActivityModelTest::aPossibleSecretIsWithheld()
+{
+    LockEvent event;
+    event.key = "shop:password";
+    event.kind = LockEventKind::HolderChanged;
+    event.token = "zebra-new";
+    event.previousToken = "zebra-old";
+    for (const bool isOfPossibleLock : { false, true }) {
+        event.isOfPossibleLock = isOfPossibleLock;
+        ActivityModel model;
+        model.setFilter({ event.key });
+        model.append(std::make_shared<const std::vector<LockEvent>>(1, event));
+        QCOMPARE(tipOf(model).contains(u"zebra"), !isOfPossibleLock);
+    }
 }
 
 void ActivityModelTest::tokensAreEscaped()

@@ -117,6 +117,7 @@ class WindowCardTest final : public QObject {
 private Q_SLOTS:
     void cleanup() { Presentation::instance().setOn(false); }
     void everyPageShowsTheSameShortCard();
+    void aSelectedSecretIsNeitherShownNorCounted();
     void aScreenReaderReadsTheFactsOnTheWayToTheButton();
     void aScreenReaderReadsWarningsAndAStepWithoutAButton();
     void theButtonTargetsWhatTheCardDescribes();
@@ -171,6 +172,22 @@ void WindowCardTest::everyPageShowsTheSameShortCard()
         QVERIFY2(!allText(*view).contains(u"zebra"), qPrintable(allText(*view)));
         Presentation::instance().setOn(false);
     }
+}
+
+void WindowCardTest::aSelectedSecretIsNeitherShownNorCounted()
+{
+    LiveWindow live(cliPath());
+    live.cli.ask({ "SET", "shop:password", "zebra" });
+    DeploymentTab& tab = *live.window;
+    tab.connectTo({ live.cli.server().spec(), false, { "shop:*" } });
+    QTRY_COMPARE_WITH_TIMEOUT(tab.model()->rowCount(), 1, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(tab.summary().locks, std::optional<qsizetype>(0), patience);
+
+    tab.view()->selectRow(0);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleCard(tab) && visibleCard(tab)->card().subject.contains(u"shop:password"), patience);
+    const CardView* view = visibleCard(tab);
+    QCOMPARE(view->card().fact(CardFact::Token).text, u"hidden"_s);
+    QVERIFY2(!allText(*view).contains(u"zebra"), qPrintable(allText(*view)));
 }
 
 void WindowCardTest::aScreenReaderReadsTheFactsOnTheWayToTheButton()
