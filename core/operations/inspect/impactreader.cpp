@@ -55,7 +55,9 @@ private:
     void takeOtherKeys(QByteArrayList keys);
     void askServer();
     void askTransactionRights(const QByteArray& user);
+    void askRestoreRight(const QByteArray& user);
     void probeScripts();
+    void probeRestoreRight();
     void noteSilence(const Error& error) { m_silence = isNoAnswer(error) ? std::optional(error) : m_silence; }
     void answered();
 
@@ -119,6 +121,7 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
         if (reply && reply->hasBytes()) {
             self->askRights(reply->toByteArray());
             self->askTransactionRights(reply->toByteArray());
+            self->askRestoreRight(reply->toByteArray());
         } else if (!reply && reply.error().kind == ErrorKind::Permission) {
             self->probeScripts();
         }
@@ -174,8 +177,35 @@ void ImpactReader::probeScripts()
     m_connection.send({ "EVAL", "return 0", "0" }, [self = shared_from_this()](const Result<ReplyView>& reply) {
         if (!reply && (isScriptRefusal(reply.error()) || mayRejectScripts(reply.error())))
             self->m_impact.scriptsDisabled = true;
+        if (reply)
+            self->probeRestoreRight();
         self->answered();
     });
+}
+
+/// Since Redis 7, a script can check a permission without running the command.
+void ImpactReader::probeRestoreRight()
+{
+    ++m_awaited;
+    const QByteArray script = "return redis.acl_check_cmd('RESTORE', KEYS[1], '0', 'v') and 0 or 1";
+    m_connection.send(
+        { "EVAL", script, "1", m_impact.seen.key }, [self = shared_from_this()](const Result<ReplyView>& reply) {
+            if (reply && reply->toInteger() == 1)
+                self->m_impact.isRestoreDenied = true;
+            self->answered();
+        });
+}
+
+void ImpactReader::askRestoreRight(const QByteArray& user)
+{
+    ++m_awaited;
+    const QByteArrayList command { "RESTORE", m_impact.seen.key, "0", "v" };
+    m_connection.send(Command(QByteArrayList { "ACL", "DRYRUN", user } + command),
+        [self = shared_from_this(), command](const Result<ReplyView>& reply) {
+            if (reply && reply->hasBytes() && !rightMissing(command, reply->bytes()).isEmpty())
+                self->m_impact.isRestoreDenied = true;
+            self->answered();
+        });
 }
 
 void ImpactReader::askTransactionRights(const QByteArray& user)

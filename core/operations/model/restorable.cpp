@@ -27,12 +27,10 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     return *obstacle == '\0' ? QString() : text(obstacle);
 }
 
-Error unsavableDataError(OldValueState value)
+namespace {
+
+Error dataLossError(const QString& why)
 {
-    const QString why = value == OldValueState::TooLarge
-        ? QCoreApplication::translate("lockscope::Restore", "its value is too large to save for an undo")
-        : QCoreApplication::translate(
-            "lockscope::Restore", "its value cannot be read for an undo (for example, because DUMP is not permitted)");
     return makeError(ErrorKind::Usage,
         textForProgram(QCoreApplication::translate("lockscope::Restore",
                            "the key is not recognized as a lock, and %1. To release it anyway, pass its KEY in a "
@@ -42,6 +40,30 @@ Error unsavableDataError(OldValueState value)
                 "the key is not recognized as a lock, and %1. To release it anyway, select only this key and type the "
                 "confirmation, or mark it as a lock"))
             .arg(why));
+}
+
+} // namespace
+
+Error unsavableDataError(OldValueState value)
+{
+    const QString why = value == OldValueState::TooLarge
+        ? QCoreApplication::translate("lockscope::Restore", "its value is too large to save for an undo")
+        : QCoreApplication::translate(
+            "lockscope::Restore", "its value cannot be read for an undo (for example, because DUMP is not permitted)");
+    return dataLossError(why);
+}
+
+std::optional<Error> missingUndoError(LockAct act, const LockInspection& key, const ReleaseImpact* facts)
+{
+    if (act == LockAct::AddTtl || act == LockAct::Shorten)
+        return dataLossError(
+            QCoreApplication::translate("lockscope::Restore", "its value cannot be restored after it expires"));
+
+    // The holder of a hash or a set is put back without RESTORE.
+    if (removesValue(act) && key.type == "string" && facts && facts->isRestoreDenied)
+        return dataLossError(
+            QCoreApplication::translate("lockscope::Restore", "an undo needs RESTORE, which is not permitted"));
+    return std::nullopt;
 }
 
 bool isUnsavable(OldValueState value) { return value == OldValueState::TooLarge || value == OldValueState::Unreadable; }

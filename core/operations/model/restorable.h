@@ -11,6 +11,8 @@ namespace lockscope {
 [[nodiscard]] QString restoreObstacle(FamilyId family, OldValueState value);
 /// The refusal to release a key that may be data and whose value was not saved, without a typed confirmation.
 [[nodiscard]] Error unsavableDataError(OldValueState value);
+/// The same refusal if the value can be read, but no undo would bring it back. `facts` may be null.
+[[nodiscard]] std::optional<Error> missingUndoError(LockAct act, const LockInspection& key, const ReleaseImpact* facts);
 /// Whether the key has a value, but the audit log cannot keep it.
 [[nodiscard]] bool isUnsavable(OldValueState value);
 /// Whether the action deletes or overwrites the key's value.

@@ -358,6 +358,10 @@ ReleaseForecast ReleasePlanner::forecastIfConfirmed(const ReleaseCandidate& cand
         return { ReleaseOutcome::AlreadyGone };
     if (isUnneeded(candidate.found, m_act))
         return { ReleaseOutcome::Unneeded };
+    if (std::optional<Error> loss = m_isUnattended && mayBeApplicationData(candidate)
+            ? missingUndoError(m_act.act, candidate.found, serverFacts(candidate))
+            : std::nullopt)
+        return { ReleaseOutcome::Refused, std::move(loss) };
     return { m_act.act == LockAct::Release ? ReleaseOutcome::Released : ReleaseOutcome::Done };
 }
 

@@ -20,6 +20,8 @@ private Q_SLOTS:
     void theEnvironmentOptionOverridesTheAddress();
     void yesDeletesNoDataThatCannotBeSaved();
     void yesDeletesNoDataWithoutDump();
+    void yesDeletesNoDataWithoutRestore();
+    void yesLetsNoDataExpire();
     void aScriptWritesNoStringBesideRedisson();
     void aPatternSparesBareTokens();
     void aBareTokenCanBeSelected_data();
@@ -167,6 +169,38 @@ void CliSafeWritesTest::yesDeletesNoDataWithoutDump()
     QCOMPARE(run("families --mark report:2 lock").status, 0);
     QCOMPARE(force("report:2 --any-token").status, 0);
     QCOMPARE(ask("DBSIZE"), "0");
+}
+
+void CliSafeWritesTest::yesDeletesNoDataWithoutRestore()
+{
+    const QByteArray document = R"({"currency":"EUR"})";
+    ask("SET report:1 " + document);
+    // Without ACL DRYRUN, a script asks for the permission.
+    for (const char* rule : { "-restore", "-acl|dryrun", "-acl" }) {
+        QCOMPARE(ask("ACL SETUSER default "_ba + rule), "OK");
+        const CliResult refused = force("report:1 --any-token");
+        QVERIFY2(refused.status == 1 && refused.out.contains("RESTORE") && refused.out.contains("--mark"),
+            QByteArray(rule + refused.out + refused.err).constData());
+        QCOMPARE(ask("GET report:1"), document);
+    }
+    QCOMPARE(force("lock:a --any-token").status, 0);
+}
+
+void CliSafeWritesTest::yesLetsNoDataExpire()
+{
+    const QByteArray document = R"({"currency":"EUR"})";
+    ask("SET report:1 " + document);
+    ask("SET report:2 " + document + " EX 9000");
+    for (const char* change : { "report:1 --act add-ttl", "report:2 --act shorten" }) {
+        const CliResult refused = force(change + " --any-token --ttl 1m"_ba);
+        QVERIFY2(refused.status == 1 && refused.out.contains("after it expires") && refused.out.contains("--mark"),
+            QByteArray(refused.out + refused.err).constData());
+    }
+    QCOMPARE(ask("TTL report:1"), "-1");
+    QVERIFY(ask("TTL report:2").toInt() > 60);
+
+    QCOMPARE(run("families --mark report:1 lock").status, 0);
+    QCOMPARE(force("report:1 --act add-ttl --any-token --ttl 1m").status, 0);
 }
 
 void CliSafeWritesTest::aScriptWritesNoStringBesideRedisson()
