@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/pseudoterminal.h"
 #include "support/testfiles.h"
 #include "support/testsupport.h"
 
@@ -16,6 +17,7 @@ class CliPatternsTest : public QObject {
 private Q_SLOTS:
     void init();
     void listShowsASelectedKeyAsPossible();
+    void chosenColumnsKeepPossibleLocksApartOnATerminal();
     void watchMarksItsEvents();
     void aPatternMakesNoProblem();
     void anExactKeyOrAMarkMakesALock();
@@ -75,6 +77,20 @@ void CliPatternsTest::listShowsASelectedKeyAsPossible()
 
     putOldKey("shop:currency", "EUR");
     QVERIFY(!run(u"list shop:* --stuck"_s).out.contains("shop:currency"));
+}
+
+void CliPatternsTest::chosenColumnsKeepPossibleLocksApartOnATerminal()
+{
+    m_cli->ask({ "SET", "shop:lock:stock", "worker-3", "EX", "600" });
+    m_cli->ask({ "SET", "shop:currency", "EUR" });
+    PseudoTerminal terminal(120, 30);
+    const auto list = terminal.start(cliPath(), u"list shop:* --columns key,token"_s.split(u' '), m_cli->environment());
+    QVERIFY(terminal.waitFor("EUR"));
+    QVERIFY(list->state() == QProcess::NotRunning || list->waitForFinished());
+
+    const QByteArray& text = terminal.output();
+    const qsizetype heading = text.indexOf("Possible locks:");
+    QVERIFY2(text.indexOf("worker-3") < heading && heading < text.indexOf("EUR"), text.constData());
 }
 
 void CliPatternsTest::watchMarksItsEvents()
