@@ -23125,12 +23125,20 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法读取其值以供撤销（例如没有 DUMP 权限）</translation>
     </message>
     <message>
-        <source>the key is not recognized as a lock, and %1. To release it anyway, pass its KEY in a terminal without --yes and type the confirmation, or mark it first with families --mark KEY lock</source>
-        <translation>该键未被识别为锁，且%1。如仍要释放，请在终端中传入其 KEY（不带 --yes）并输入确认内容，或先用 families --mark KEY lock 标记该键</translation>
+        <source>the key is not recognized as a lock, and %1. To continue, pass its KEY in a terminal without --yes and type the confirmation, or mark it first with families --mark KEY lock</source>
+        <translation>该键未被识别为锁，且%1。如要继续，请在终端中传入其 KEY（不带 --yes）并输入确认内容，或先用 families --mark KEY lock 标记该键</translation>
     </message>
     <message>
-        <source>the key is not recognized as a lock, and %1. To release it anyway, select only this key and type the confirmation, or mark it as a lock</source>
-        <translation>该键未被识别为锁，且%1。如仍要释放，请只选择该键并输入确认内容，或将其标记为锁</translation>
+        <source>the key is not recognized as a lock, and %1. To continue, select only this key and type the confirmation, or mark it as a lock</source>
+        <translation>该键未被识别为锁，且%1。如要继续，请只选择该键并输入确认内容，或将其标记为锁</translation>
+    </message>
+    <message>
+        <source>its value cannot be restored after it expires</source>
+        <translation>其值过期后无法恢复</translation>
+    </message>
+    <message>
+        <source>an undo needs RESTORE, which is not permitted</source>
+        <translation>撤销需要 RESTORE，但没有该命令的权限</translation>
     </message>
 </context>
 <context>

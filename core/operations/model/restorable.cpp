@@ -33,11 +33,11 @@ Error dataLossError(const QString& why)
 {
     return makeError(ErrorKind::Usage,
         textForProgram(QCoreApplication::translate("lockscope::Restore",
-                           "the key is not recognized as a lock, and %1. To release it anyway, pass its KEY in a "
+                           "the key is not recognized as a lock, and %1. To continue, pass its KEY in a "
                            "terminal without --yes and type the confirmation, or mark it first with families --mark "
                            "KEY lock"),
             QCoreApplication::translate("lockscope::Restore",
-                "the key is not recognized as a lock, and %1. To release it anyway, select only this key and type the "
+                "the key is not recognized as a lock, and %1. To continue, select only this key and type the "
                 "confirmation, or mark it as a lock"))
             .arg(why));
 }
