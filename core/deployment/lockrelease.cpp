@@ -21,6 +21,8 @@ constexpr qsizetype largestBulkPart = 100;
 constexpr qsizetype mostFollowedReleases = 256; // each one is polled
 constexpr auto shortestProgressPause = 100ms;
 constexpr int restAfterProgress = 10; // times as long as the listeners of changed() took
+constexpr int restAfterRoutineReport = 150; // likewise
+constexpr Milliseconds longestRoutineRest = 5s;
 
 bool isSameTarget(const ForceReleaseTarget& a, const ForceReleaseTarget& b)
 {
@@ -185,7 +187,9 @@ void LockRelease::emitProgress()
     QElapsedTimer took;
     took.start();
     Q_EMIT changed();
-    m_progress.setInterval(std::max(shortestProgressPause, Milliseconds(took.elapsed() * restAfterProgress)));
+    const Milliseconds cost(took.elapsed());
+    m_progress.setInterval(std::max(shortestProgressPause, cost * restAfterProgress));
+    m_routineReportDue = SystemClock::instance().now() + std::min(cost * restAfterRoutineReport, longestRoutineRest);
 }
 
 void LockRelease::lookAt(qsizetype index)
@@ -217,7 +221,7 @@ void LockRelease::lookAt(qsizetype index)
             m_review.setImpact(index, impact);
             if (m_samples.remove(index) && impact && impact->seen.exists)
                 m_review.setServerFacts(impact->seen.family, *impact);
-            return onLooked(index);
+            return onLooked(index, true);
         }
         take(index, impact ? Result<LockInspection>(impact->seen) : fail(impact.error()));
     });
@@ -227,8 +231,14 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
 {
     m_asked.remove(index);
     if (m_step == Step::Deciding || m_step == Step::Checking) {
+        const auto state = [this, index] {
+            const ReleaseCandidate& lock = m_review.at(index);
+            return std::tuple(
+                lock.look, lock.found.ttlMs < 0, lock.found.writes.count, m_review.forecast(index).outcome);
+        };
+        const auto before = state();
         m_review.setLook(index, seen);
-        return onLooked(index);
+        return onLooked(index, state() != before);
     }
     // An answer that comes after the act was sent must not change what was decided.
     if (m_step == Step::Done && seen && hasUnknownEnd(m_review.at(index))) {
@@ -237,7 +247,7 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
     }
 }
 
-void LockRelease::onLooked(qsizetype index)
+void LockRelease::onLooked(qsizetype index, bool isNews)
 {
     // Only the first read of a named key shows whether the key has to be watched.
     const bool lacksWatch = m_step == Step::Deciding && m_review.lacksWatch(index) && m_review.forecast(index).isSent();
@@ -258,8 +268,10 @@ void LockRelease::onLooked(qsizetype index)
             return send();
         }
         m_differs = true;
+        isNews = true;
     }
-    reportProgress();
+    if (isNews || !isLargeBulk() || SystemClock::instance().now() >= m_routineReportDue)
+        reportProgress();
 }
 
 void LockRelease::lookInTurn()

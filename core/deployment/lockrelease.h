@@ -108,7 +108,7 @@ private:
     void reportProgress();
     void emitProgress();
     void take(qsizetype index, const Result<LockInspection>& seen);
-    void onLooked(qsizetype index);
+    void onLooked(qsizetype index, bool isNews);
     void lookInTurn();
     void readSharedHolders();
     void send();
@@ -136,6 +136,7 @@ private:
     bool m_isHandingBack = false;
     bool m_isLeft = false;
     SteadyTime m_followedUntil {};
+    SteadyTime m_routineReportDue {}; // until then, reads of a large batch that show nothing new are not reported
     std::optional<Error> m_failure;
     QPointer<PacedRelease> m_sender;
     QTimer m_turn;

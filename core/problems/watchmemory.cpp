@@ -71,11 +71,15 @@ void WatchMemory::markStoppedGroups(ProblemReport& report, const LockAccount& ac
             group.keys = doubt->keys;
         }
     }
-    std::ranges::stable_sort(report.groups, {}, [](const GroupSummary& group) {
+
+    const auto rank = [](const GroupSummary& group) {
         const bool isLead = group.result == GroupResult::Unverified;
         return std::tuple(std::min(group.result, GroupResult::Working), group.pattern.isEmpty(),
             isLead ? group.lead.cause : LeadCause::Remark);
-    });
+    };
+    // A stable sort moves every summary, even if the order stays.
+    if (!std::ranges::is_sorted(report.groups, {}, rank))
+        std::ranges::stable_sort(report.groups, {}, rank);
 }
 
 } // namespace lockscope

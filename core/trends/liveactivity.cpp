@@ -17,6 +17,7 @@ LiveActivity::Group& LiveActivity::groupOf(qint32 database, const QByteArray& ke
     if (std::ssize(m_groups) >= 2 * LockAccount::mostGroups && !m_groups.contains(place))
         place = {};
 
+    m_hasChanges = true;
     Group& group = m_groups[place];
     group.activity.add({ .firstKey = key, .family = family });
     return group;
@@ -134,9 +135,12 @@ void LiveActivity::countHeldKeys(Group& group, qint64 nowMs)
 
 void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)
 {
-    m_holds.take(
-        delta, now, [this](const HoldChange& change) { change.held.hasEnded() ? addEnding(change) : addStart(change); },
-        {}, [this](quint32 slot, const LockEvent& found, qint64 atMs) { addDeferred(slot, found, atMs); });
+    const auto takeChange = [this](const HoldChange& change) {
+        m_hasChanges = true;
+        change.held.hasEnded() ? addEnding(change) : addStart(change);
+    };
+    m_holds.take(delta, now, takeChange, {},
+        [this](quint32 slot, const LockEvent& found, qint64 atMs) { addDeferred(slot, found, atMs); });
 
     for (const SharedLock& lock : delta.changed) {
         if (isPossible(*lock))
@@ -169,11 +173,21 @@ void LiveActivity::flushInto(GroupActivities& activities, SteadyTime now)
     // The shortest period must have every bar of a group that it shows.
     const qint64 activeMs = activityBarCount * activityBarMs(ActivityPeriod::TwoMinutes);
     const qint64 nowMs = m_holds.timeOf(now);
+
+    // Until the turn moves on, a pass over many resting groups would report nothing new.
+    constexpr qint64 restingPassMs = 900;
+    const bool areAllResting
+        = !m_hasChanges && nowMs >= m_activeUntilMs && std::ssize(m_groups) > RestingTurns::groupsPerTurn;
+    if (areAllResting && std::abs(nowMs - m_flushedAtMs) < restingPassMs)
+        return;
+    m_hasChanges = false;
+    m_flushedAtMs = nowMs;
+
     m_turns.beginRound(now);
     for (auto entry = m_groups.begin(); entry != m_groups.end();) {
         auto& [place, group] = *entry;
         if (group.activity.sums.hasEvents() || group.activity.waiting >= 0)
-            group.activeUntilMs = nowMs + activeMs;
+            m_activeUntilMs = group.activeUntilMs = nowMs + activeMs;
 
         const bool isEmpty = group.holders == 0;
         if (isEmpty || nowMs < group.activeUntilMs || m_turns.takeTurn())

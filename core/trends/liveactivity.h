@@ -61,6 +61,9 @@ private:
     std::vector<HeldKey> m_keys; // by HeldInterval::lock
     std::vector<Group*> m_deferredIn; // by slot; null unless its lock is deferred
     RestingTurns m_turns;
+    qint64 m_activeUntilMs = 0; // of any group
+    qint64 m_flushedAtMs = 0;
+    bool m_hasChanges = false; // since then
 };
 
 } // namespace lockscope

@@ -8,12 +8,18 @@
 
 #include <QTimer>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
 constexpr qsizetype mostReleaseWarnings = 3;
 constexpr int longestReleaseTraceKey = 60;
+/// New evidence makes the dialog go through all its locks, so the pause is this multiple of the time that took.
+constexpr int restAfterEvidence = 100;
+constexpr Milliseconds shortestEvidenceRest { 1000 };
+constexpr Milliseconds longestEvidenceRest { 4000 };
 
 /// The table's record of the hold that the server has just confirmed; null if there is none.
 const LockRecord* latestOfCandidate(const SessionTrace& trace, const ReleaseCandidate& candidate)
@@ -32,8 +38,13 @@ ReleaseTrace::ReleaseTrace(SessionTrace& trace, LockRelease& release, QWidget* p
     m_warning->setObjectName(QStringLiteral("traceWarning"));
     connect(&release, &LockRelease::changed, this, &ReleaseTrace::refresh);
     auto* tick = new QTimer(this);
-    connect(tick, &QTimer::timeout, this, &ReleaseTrace::followEvidence);
-    tick->start(std::chrono::seconds(1));
+    connect(tick, &QTimer::timeout, this, [this, tick] {
+        const SteadyTime start = steadyNow();
+        followEvidence();
+        const auto rest = std::chrono::duration_cast<Milliseconds>((steadyNow() - start) * restAfterEvidence);
+        tick->start(std::clamp(rest, shortestEvidenceRest, longestEvidenceRest));
+    });
+    tick->start(shortestEvidenceRest);
     refresh();
 }
 

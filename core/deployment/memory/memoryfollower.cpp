@@ -16,6 +16,9 @@ constexpr Milliseconds secondRecallDelay { 3000 };
 constexpr Milliseconds recallInterval { 30'000 };
 /// The pause after reading a large recording, as a multiple of the time that it took.
 constexpr int restAfterRecall = 40;
+/// The same multiple for as long as what other processes have found still appears within `longestFrugalRest`.
+constexpr int frugalRestAfterRecall = 300;
+constexpr Milliseconds longestFrugalRest { 120'000 };
 
 } // namespace
 
@@ -24,7 +27,8 @@ MemoryFollower::MemoryFollower(std::function<void(const Recall&)> receiver)
 {
     setUpSingleShot(m_timer, this, [this] {
         recall();
-        m_timer.start(std::max(recallInterval, m_lastTook * restAfterRecall));
+        const Milliseconds frugalRest = std::min(m_lastTook * frugalRestAfterRecall, longestFrugalRest);
+        m_timer.start(std::max({ recallInterval, frugalRest, m_lastTook * restAfterRecall }));
     });
 }
 

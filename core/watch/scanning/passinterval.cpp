@@ -3,11 +3,12 @@
 
 #include <algorithm>
 
-// Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 10,000 keys, a scan waits for two minutes,
-// unless changes of possible locks were left to it; the pause is then ten times the previous scan. With 32 or more
-// databases, each is scanned less often. SWAPDB, REPLICAOF and ACL SETUSER generate no events, so each scan looks for
-// them in INFO commandstats and then rereads the keys. Otherwise, a lock's value is read every ten minutes, or if its
-// TTL is unexpected. A postponed scan still looks for these commands whenever it would have been due.
+// Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 1,000 keys, a scan waits for 3 ms per key if no
+// change was left to it. Above 10,000 keys, it waits for two minutes, unless changes of possible locks were left to it;
+// the pause is then ten times the previous scan. With 32 or more databases, each is scanned less often. SWAPDB,
+// REPLICAOF and ACL SETUSER generate no events, so each scan looks for them in INFO commandstats and then rereads the
+// keys. Otherwise, a lock's value is read every ten minutes, or if its TTL is unexpected. A postponed scan still looks
+// for these commands whenever it would have been due.
 
 namespace lockscope {
 
@@ -29,8 +30,15 @@ Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity)
 
 Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceScan)
 {
-    const bool mayWait = left != LeftToScan::PossibleLocks && keys > quickStartKeys;
-    return mayWait ? std::max(longestRest - sinceScan, 0ms) : 0ms;
+    if (left == LeftToScan::PossibleLocks)
+        return 0ms;
+    if (keys > quickStartKeys)
+        return std::max(longestRest - sinceScan, 0ms);
+
+    constexpr qint64 mostKeysOfCheapScan = 1000;
+    constexpr Milliseconds restPerKey = 3ms;
+    const bool mayWait = left == LeftToScan::Nothing && keys > mostKeysOfCheapScan;
+    return mayWait ? std::max<Milliseconds>(restPerKey * keys - sinceScan, 0ms) : 0ms;
 }
 
 Milliseconds catchUpInterval(quint64 keys, double keysPerSecond)

@@ -4,7 +4,9 @@
 #include "support/fakedeployment.h"
 #include "support/testsupport.h"
 
+#include <QElapsedTimer>
 #include <QSignalSpy>
+#include <QThread>
 
 namespace lockscope {
 
@@ -27,6 +29,7 @@ private Q_SLOTS:
     void itGoesOnWhenNobodyLooks();
     void handingBackEndsBeforeItIsOver();
     void eachOfManyIsLookedAtAgain();
+    void aBatchReportsUnchangedLocksSeldom();
 
 private:
     [[nodiscard]] std::unique_ptr<LockRelease> begin(bool isWatched = true);
@@ -241,6 +244,40 @@ void LockReleaseTest::eachOfManyIsLookedAtAgain()
     QTRY_VERIFY(release.review().allLooked());
     m_fake->changeSilently(locks.last().key, "another");
     QTRY_COMPARE_WITH_TIMEOUT(release.review().at(many - 1).look, ReleaseCandidate::Look::HolderChanged, 10000);
+}
+
+void LockReleaseTest::aBatchReportsUnchangedLocksSeldom()
+{
+    QList<LockRecord> locks;
+    for (int i = 0; i < 20; ++i) {
+        const QByteArray key = "lock:" + QByteArray::number(i);
+        m_fake->put(key, "t", 1h);
+        locks.append(*m_fake->lock(key));
+    }
+    LockRelease release(*m_fake, ReleaseReview(locks, locks.size()), { .isWatched = true, .isBulk = true });
+    const ReleaseCandidate& last = release.review().at(locks.size() - 1);
+
+    // A listener this slow gets the longest rest, five seconds.
+    int reports = 0;
+    auto reportedLook = ReleaseCandidate::Look::Pending;
+    QElapsedTimer sinceAllRead;
+    connect(&release, &LockRelease::changed, this, [&] {
+        QThread::msleep(40);
+        reportedLook = last.look;
+        if (sinceAllRead.isValid())
+            ++reports;
+        else if (release.review().allLooked())
+            sinceAllRead.start();
+    });
+    release.lookAtAll();
+    QTRY_VERIFY(sinceAllRead.isValid());
+
+    const SteadyTime firstRead = last.found.at;
+    QTRY_VERIFY(last.found.at > firstRead);
+    QVERIFY2(reports <= sinceAllRead.elapsed() / 5000, qPrintable(QString::number(reports)));
+
+    m_fake->changeSilently(last.seen.key, "another");
+    QTRY_COMPARE(reportedLook, ReleaseCandidate::Look::HolderChanged);
 }
 
 } // namespace lockscope

@@ -55,6 +55,10 @@ void PassRestTest::onlyCacheTrafficPostponesAScan()
     QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, -1, 20s), 0s);
     QCOMPARE(scanPostponement(LeftToScan::PossibleLocks, 1'000'000, 20s), 0s);
     QCOMPARE(scanPostponement(LeftToScan::Nothing, 1'000'000, 20s), 100s);
+    QCOMPARE(scanPostponement(LeftToScan::Nothing, 10'000, 20s), 10s);
+    QCOMPARE(scanPostponement(LeftToScan::Nothing, 10'000, 30s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::Nothing, 1000, 0s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::PossibleLocks, 10'000, 0s), 0s);
 }
 
 } // namespace lockscope
