@@ -28,8 +28,8 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     // Widths that follow the contents would measure every row at each change.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
-    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Holder, 12), std::pair(Token, 42),
-             std::pair(Remaining, 10), std::pair(Waiting, 8), std::pair(State, 26) })
+    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Holder, 14), std::pair(Token, 42),
+             std::pair(Remaining, 13), std::pair(Waiting, 8), std::pair(State, 26) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
     setColumnHidden(Database, !review.at(0).namesDatabase);
 

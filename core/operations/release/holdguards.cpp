@@ -49,6 +49,17 @@ ForceReleaseResult guardResult(const ForceReleaseTarget& target, ReleaseOutcome 
     return result;
 }
 
+KeyWrites withFurtherWrites(KeyWrites own, const std::vector<KeyWrites>& furtherKeys)
+{
+    for (const KeyWrites& further : furtherKeys) {
+        if (further.state == KeyWrites::State::Lost)
+            return further;
+        own.furtherCount += further.count;
+        own.lastAt = further.count > 0 ? std::max(own.lastAt, further.lastAt) : own.lastAt;
+    }
+    return own;
+}
+
 Error unwatchedKeyError()
 {
     return makeError(ErrorKind::Usage,
@@ -82,15 +93,12 @@ struct HoldGuards::Watch {
     qint64 readLinkReconnects = 0; ///< at the first read
     bool hasLeftMaster = false; ///< a read may have been answered by another server
 
-    // Of a multi-key lock. The prefixes of the first ticket were chosen before these keys were known.
-    TrackingTicket furtherTracking {};
-    std::vector<std::shared_ptr<Watch>> furtherKeys {};
+    QList<InspectRequest> furtherKeys {}; ///< of a multi-key lock; each has a watch of its own
 
     [[nodiscard]] KeyWrites trackedWrites() const;
     [[nodiscard]] KeyWrites writes() const;
     void noteMasters(const Masters& masters);
     void noteRead(const QString& answeringNode);
-    void askTrackers(const std::shared_ptr<GuardSteps>& steps) const;
     void askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps);
     void closeLinks()
     {
@@ -135,13 +143,6 @@ KeyWrites HoldGuards::Watch::writes() const
         all = watched;
         all.state = all.isKnown() && hasWatchGap ? State::Lost : all.state;
     }
-    for (const std::shared_ptr<Watch>& further : furtherKeys) {
-        const KeyWrites writes = further->trackedWrites();
-        if (writes.state == State::Lost)
-            return writes;
-        all.furtherCount += writes.count;
-        all.lastAt = writes.count > 0 ? std::max(all.lastAt, writes.lastAt) : all.lastAt;
-    }
     return all.isKnown() && hasLeftMaster ? KeyWrites { State::Lost } : all;
 }
 
@@ -164,18 +165,6 @@ void HoldGuards::Watch::noteRead(const QString& answeringNode)
     const auto reconnects = readLink ? qint64(readLink->traffic().reconnects) : -1;
     readLinkReconnects = isFirst ? reconnects : readLinkReconnects;
     hasLeftMaster = hasLeftMaster || answeringNode != node || reconnects != readLinkReconnects;
-}
-
-void HoldGuards::Watch::askTrackers(const std::shared_ptr<GuardSteps>& steps) const
-{
-    for (const Tracked& one : tracked) {
-        if (const std::shared_ptr<WriteTracker> tracker = one.tracker.lock()) {
-            steps->add();
-            tracker->catchUp([steps] { steps->arrive(); });
-        }
-    }
-    for (const std::shared_ptr<Watch>& further : furtherKeys)
-        further->askTrackers(steps);
 }
 
 void HoldGuards::Watch::askLinks(const std::shared_ptr<Watch>& self, const std::shared_ptr<GuardSteps>& steps)
@@ -282,14 +271,22 @@ void HoldGuards::watch(const InspectRequest& request, UniqueFunction<void()> nex
         m_cleanup.start(watchCleanupInterval);
 
     const std::shared_ptr<Watch> watch = known;
-    startTracking(watch, request, [this, watch, request, next = std::move(next)]() mutable {
+    const auto steps = std::make_shared<GuardSteps>(std::move(next));
+    for (InspectRequest further : std::as_const(watch->furtherKeys)) {
+        // The server cannot check these keys atomically with the action, so WATCH only stands in for tracking.
+        further.watchUse = std::min(request.watchUse, WatchUse::Untracked);
+        steps->add();
+        this->watch(further, [steps] { steps->arrive(); });
+    }
+
+    startTracking(watch, request, [this, watch, request, steps] {
         // A request that asks for more than the previous one still precedes the preview.
         const bool isLate = std::exchange(watch->use, request.watchUse) >= request.watchUse && watch->wasCounted;
         if (!needsOwnConnection(*watch, request.watchUse))
-            return next();
+            return steps->arrive();
 
         watch->hasWatchGap = watch->hasWatchGap || isLate;
-        startWatching(watch, request, std::move(next));
+        startWatching(watch, request, [steps] { steps->arrive(); });
     });
 }
 
@@ -297,19 +294,16 @@ void HoldGuards::watchFurtherKeys(
     const InspectRequest& request, const QByteArrayList& keys, UniqueFunction<void()> next)
 {
     const auto found = request.watch ? m_watches.find(request.watch) : m_watches.end();
-    if (keys.isEmpty() || !request.tracking || found == m_watches.end() || found->second->furtherTracking)
+    if (keys.isEmpty() || !request.tracking || found == m_watches.end() || !found->second->furtherKeys.isEmpty())
         return next();
 
-    const std::shared_ptr<Watch> watch = found->second;
-    watch->furtherTracking = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(keys) });
-    const auto steps = std::make_shared<GuardSteps>(std::move(next));
+    // The prefixes of the request's tracking were chosen before these keys were known.
+    const auto tracking = std::make_shared<const TrackingScope>(TrackingScope { trackingPrefixesOf(keys) });
     for (const QByteArray& key : keys) {
-        watch->furtherKeys.push_back(std::make_shared<Watch>(Watch { .key = key }));
-        steps->add();
-        startTracking(watch->furtherKeys.back(),
-            { .key = key, .place = request.place, .tracking = watch->furtherTracking }, [steps] { steps->arrive(); });
+        found->second->furtherKeys.append(
+            { .key = key, .place = request.place, .watch = std::make_shared<const char>(), .tracking = tracking });
     }
-    steps->arrive();
+    watch(request, std::move(next));
 }
 
 void HoldGuards::startTracking(
@@ -401,9 +395,23 @@ void HoldGuards::countWrites(
         return handler({});
 
     const std::shared_ptr<Watch> watch = found->second;
-    const auto steps = std::make_shared<GuardSteps>(
-        [ticket, watch, handler = std::move(handler)]() mutable { handler(watch->writes()); });
-    watch->askTrackers(steps);
+    const auto further = std::make_shared<std::vector<KeyWrites>>();
+    const auto steps = std::make_shared<GuardSteps>([ticket, watch, further, handler = std::move(handler)]() mutable {
+        handler(withFurtherWrites(watch->writes(), *further));
+    });
+    for (const InspectRequest& key : std::as_const(watch->furtherKeys)) {
+        steps->add();
+        countWrites(key.watch, node, [further, steps](const KeyWrites& writes) {
+            further->push_back(writes);
+            steps->arrive();
+        });
+    }
+    for (const Watch::Tracked& one : watch->tracked) {
+        if (const std::shared_ptr<WriteTracker> tracker = one.tracker.lock()) {
+            steps->add();
+            tracker->catchUp([steps] { steps->arrive(); });
+        }
+    }
     watch->askLinks(watch, steps);
     watch->noteRead(node);
     steps->arrive();

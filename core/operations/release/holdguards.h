@@ -33,7 +33,7 @@ public:
     void track(const TrackingTicket& ticket, UniqueFunction<void()> next);
     /// Starts the detection that the request asks for, unless it has no ticket or that detection is running.
     void watch(const InspectRequest& request, UniqueFunction<void()> next);
-    /// Also tracks `keys`, the other keys of the lock that `request` watches, unless it has such keys already.
+    /// Also watches `keys`, the other keys of the lock that `request` watches, unless it has such keys already.
     void watchFurtherKeys(const InspectRequest& request, const QByteArrayList& keys, UniqueFunction<void()> next);
     /// Reports the writes up to now, after a read that LockInspection::node `node` has answered. `ticket` may be null.
     void countWrites(const WatchTicket& ticket, const QString& node, UniqueFunction<void(const KeyWrites&)> handler);

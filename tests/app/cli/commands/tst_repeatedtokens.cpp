@@ -28,6 +28,7 @@ private Q_SLOTS:
     void laterHoldSurvivesAtEveryPosition_data();
     void laterHoldSurvivesAtEveryPosition();
     void laterHoldKeepsAllItsKeys();
+    void laterHoldOfAFurtherKeySurvives_data();
     void laterHoldOfAFurtherKeySurvives();
     void laterHoldSurvivesAFailover();
     void laterHoldSurvivesAMovedSlot();
@@ -177,8 +178,17 @@ void RepeatedTokensTest::laterHoldKeepsAllItsKeys()
     QVERIFY2(hasBegun && m_cli->ask({ "DBSIZE" }) == "2", dialogue.output.constData());
 }
 
+void RepeatedTokensTest::laterHoldOfAFurtherKeySurvives_data()
+{
+    QTest::addColumn<QByteArray>("rights");
+    QTest::newRow("tracking") << QByteArray("+client|tracking");
+    QTest::newRow("WATCH") << QByteArray("-client|tracking");
+}
+
 void RepeatedTokensTest::laterHoldOfAFurtherKeySurvives()
 {
+    QFETCH(const QByteArray, rights);
+    m_client->run({ "ACL", "SETUSER", "default", rights });
     const QByteArray expiry = QByteArray::number(QDateTime::currentSecsSinceEpoch() + 600);
     const auto acquire = [this, &expiry](const char* key) {
         m_client->run({ "DEL", key });
