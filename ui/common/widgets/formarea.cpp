@@ -13,6 +13,8 @@
 #include <QScrollBar>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace lockscope {
 
 FormArea::FormArea(QWidget* parent)
@@ -38,7 +40,11 @@ void FormArea::makeRoom()
         const QSize seen = viewport()->size();
         const int needed
             = widget()->hasHeightForWidth() ? widget()->heightForWidth(seen.width()) : widget()->sizeHint().height();
-        const QSize wanted = fitToScreen(*dialog, { dialog->width(), dialog->height() + needed - seen.height() });
+        // Wrapped text outside this area is squeezed once the area has its minimum height.
+        const int unsqueezed
+            = std::max(dialog->height(), dialog->layout()->totalMinimumHeightForWidth(dialog->width()));
+        const int missing = needed - seen.height();
+        const QSize wanted = fitToScreen(*dialog, { dialog->width(), unsqueezed + std::max(missing, 0) });
         if (wanted.height() <= dialog->height())
             return;
 
