@@ -4,6 +4,7 @@
 #include "base/async/readyfuture.h"
 #include "base/async/singleshot.h"
 #include "connections/locklink.h"
+#include "connections/reportedendpoints.h"
 #include "connections/savedconnections.h"
 #include "redis/link/linkoptions.h"
 #include "redis/serverfacts.h"
@@ -13,10 +14,9 @@
 #include "redis/topology/servertopology.h"
 
 #include <QFutureWatcher>
-#include <QHostAddress>
-#include <QNetworkInterface>
+#include <QHash>
 #include <QPromise>
-#include <QSysInfo>
+#include <QSet>
 #include <QTimer>
 
 #include <algorithm>
@@ -70,64 +70,28 @@ QFuture<FoundMasters> lookUpMasters(const QList<ConnectionSpec>& servers, Millis
     return promise->future();
 }
 
-bool namesOwnMachine(const QString& host)
-{
-    return host.isEmpty() || host.compare(u"localhost", Qt::CaseInsensitive) == 0 || QHostAddress(host).isLoopback();
-}
-
-/// An address that the server at `asked` has reported. Its loopback is that of the server's machine.
-Endpoint reportedEndpoint(const QString& host, quint16 port, const Endpoint& asked)
-{
-    if (!namesOwnMachine(host))
-        return { host, port, {}, asked.via };
-    return { asked.path.isEmpty() ? asked.host : QStringLiteral("127.0.0.1"), port, {}, asked.via };
-}
-
-/// The server's own TCP addresses, and those of its master and its replicas.
-QList<Endpoint> endpointsInInfo(QByteArrayView info, const Endpoint& asked)
-{
-    QList<Endpoint> found;
-    const auto port = quint16(infoNumber(info, "tcp_port", 0));
-    if (port != 0 && !asked.path.isEmpty()) {
-        found += reportedEndpoint({}, port, asked);
-        if (asked.via.isEmpty()) {
-            found += Endpoint { QSysInfo::machineHostName(), port, {} };
-            for (const QList<QHostAddress> own = QNetworkInterface::allAddresses(); const QHostAddress& address : own)
-                found += Endpoint { address.toString(), port, {} };
-        }
-    }
-
-    if (const std::optional<Endpoint> master = masterOf(info))
-        found += reportedEndpoint(master->host, master->port, asked);
-    for (const ReplicationFacts facts = replicationFacts(info); const auto& replica : facts.replicas)
-        found += reportedEndpoint(replica.endpoint.host, replica.endpoint.port, asked);
-    return found;
-}
-
-/// The second word of each line of CLUSTER NODES is `IP:PORT@BUSPORT,NAME`.
-QList<Endpoint> endpointsInClusterNodes(QByteArrayView nodes, const Endpoint& asked)
-{
-    QList<Endpoint> found;
-    for (const QStringList lines = QString::fromUtf8(nodes).split(u'\n'); const QString& line : lines) {
-        const QString place = line.section(u' ', 1, 1);
-        const QString address = place.section(u',', 0, 0).section(u'@', 0, 0);
-        const qsizetype colon = address.lastIndexOf(u':');
-        const quint16 port = address.mid(colon + 1).toUShort();
-        if (colon < 0 || port == 0)
-            continue;
-
-        found += reportedEndpoint(address.left(colon), port, asked);
-        if (const QString name = place.section(u',', 1, 1); !name.isEmpty())
-            found += reportedEndpoint(name, port, asked);
-    }
-    return found;
-}
-
 ConnectionSpec specWithEndpoints(const QList<Endpoint>& endpoints)
 {
     ConnectionSpec spec;
     spec.endpoints = endpoints;
     return spec;
+}
+
+bool isLocalSocketSpec(const ConnectionSpec& spec)
+{
+    return spec.link == LinkKind::Unix && spec.topology != Topology::Sentinel && spec.endpoint().via.isEmpty();
+}
+
+/// A plain TCP address may turn out to be a Sentinel.
+bool mayBeSentinelSpec(const ConnectionSpec& spec)
+{
+    return spec.topology == Topology::Sentinel
+        || (spec.topology == Topology::Standalone && spec.link != LinkKind::Unix);
+}
+
+bool hasNoPartners(QByteArrayView info)
+{
+    return infoNumber(info, "cluster_enabled") != 1 && !masterOf(info) && infoNumber(info, "connected_slaves") == 0;
 }
 
 /// Collects the addresses of both sides until two of them meet. Deletes itself.
@@ -155,24 +119,32 @@ public:
 private:
     void askMasters(const QList<ConnectionSpec>& masters, qsizetype most);
     void askServer(Connection& link);
+    void takeAddresses(Connection& link, const Result<ReplyView>& info, QList<ConnectionSpec>& side);
     void askForSocket(Connection& link);
-    void askSentinels(const QString& via);
-    void openLink(const ConnectionSpec& spec, std::function<void(Connection&)> whenReady);
+    void askSavedSockets();
+    void askWhetherWatched(Connection& link);
+    void askSentinelsOf(SavedConnection& saved);
+    void askWhetherSentinel(SavedConnection& saved);
+    void askForMaster(Connection& sentinel, const QByteArray& name, SavedConnection& saved);
+    Connection* openLink(const ConnectionSpec& spec, std::function<void(Connection&)> whenReady);
     void ask(Connection& link, const Command& command, ReplyHandler handler);
     [[nodiscard]] bool hasSavedSpec(const std::function<bool(const ConnectionSpec&)>& accepts) const;
-    void settle();
+    void settle(const Connection* link);
     void conclude();
     void finish(const FoundProduction& found);
 
-    SavedConnections m_book; ///< only production; the master behind a saved Sentinel is added to its specs
+    /// Only production. What a saved server reports is added to its specs. Never copied, so references stay valid.
+    SavedConnections m_book;
     const Milliseconds m_timeout;
     QList<ConnectionSpec> m_addresses; ///< of the addressed servers
     std::optional<Error> m_whyUnknown = makeError(ErrorKind::Timeout); ///< empty once a server has replied
     QPromise<FoundProduction> m_promise;
     QTimer m_deadline;
     std::vector<std::unique_ptr<Connection>> m_links;
-    int m_awaited = 0;
-    bool m_hasAskedSentinels = false;
+    QHash<const Connection*, int> m_awaited; ///< replies, for each link that still owes one
+    QMultiHash<const SavedConnection*, const Connection*> m_sentinels; ///< of these, one answer is enough
+    QSet<const SavedConnection*> m_askedAsSentinel;
+    bool m_hasAskedSockets = false;
     bool m_isFinished = false;
 };
 
@@ -198,39 +170,42 @@ void ProductionSearch::askMasters(const QList<ConnectionSpec>& masters, qsizetyp
         return conclude();
 
     m_deadline.start(m_timeout);
-    ++m_awaited;
+    ++m_awaited[nullptr];
     for (const ConnectionSpec& master : masters.mid(0, most))
         openLink(master, [this](Connection& link) { askServer(link); });
-    settle();
+    settle(nullptr);
 }
 
 void ProductionSearch::askServer(Connection& link)
 {
-    const Endpoint asked = link.spec().endpoint();
-    ask(link, { "INFO" }, [this, &link, asked](const Result<ReplyView>& info) {
+    ask(link, { "INFO" }, [this, &link](const Result<ReplyView>& info) {
         if (!info && isNoAnswer(info.error()))
             return;
         if (std::exchange(m_whyUnknown, std::nullopt))
             m_deadline.start(productionSearchGrace);
 
-        if (info)
-            m_addresses += specWithEndpoints(endpointsInInfo(info->bytes(), asked));
-        if (link.spec().memberOf == Topology::Cluster || (info && infoNumber(info->bytes(), "cluster_enabled") == 1)) {
-            ask(link, { "CLUSTER", "NODES" }, [this, asked](const Result<ReplyView>& nodes) {
-                if (nodes)
-                    m_addresses += specWithEndpoints(endpointsInClusterNodes(nodes->bytes(), asked));
-            });
-        }
+        takeAddresses(link, info, m_addresses);
+        if (!info || !hasNoPartners(info->bytes()))
+            askSavedSockets();
     });
     askForSocket(link);
+    askWhetherWatched(link);
+}
 
-    if (!hasSavedSpec([](const ConnectionSpec& spec) { return spec.topology == Topology::Sentinel; }))
+/// Describes the addressed servers and the saved ones alike.
+void ProductionSearch::takeAddresses(Connection& link, const Result<ReplyView>& info, QList<ConnectionSpec>& side)
+{
+    const Endpoint asked = link.spec().endpoint();
+    if (info)
+        side += specWithEndpoints(endpointsInInfo(info->bytes(), asked));
+
+    const bool isClusterNode
+        = link.spec().memberOf == Topology::Cluster || (info && infoNumber(info->bytes(), "cluster_enabled") == 1);
+    if (!isClusterNode)
         return;
-    // Sentinels subscribe to this channel on every server that they watch.
-    ask(link, { "PUBSUB", "NUMSUB", "__sentinel__:hello" }, [this, asked](const Result<ReplyView>& reply) {
-        const bool isUnwatched = reply && reply->size() == 2 && reply->at(1).toInteger() == 0;
-        if (!isUnwatched && !std::exchange(m_hasAskedSentinels, true))
-            askSentinels(asked.via);
+    ask(link, { "CLUSTER", "NODES" }, [&side, asked](const Result<ReplyView>& nodes) {
+        if (nodes)
+            side += specWithEndpoints(endpointsInClusterNodes(nodes->bytes(), asked));
     });
 }
 
@@ -242,66 +217,130 @@ void ProductionSearch::askForSocket(Connection& link)
         return;
 
     ask(link, { "CONFIG", "GET", "unixsocket" }, [this, asked](const Result<ReplyView>& reply) {
-        if (!reply || reply->size() != 2 || reply->at(1).bytes().isEmpty())
+        if (!reply || reply->size() != 2)
+            return askSavedSockets();
+        if (reply->at(1).bytes().isEmpty())
             return;
         const Endpoint socket { {}, 0, QString::fromUtf8(reply->at(1).bytes()), asked.via };
         m_addresses += specWithEndpoints({ socket });
     });
 }
 
-/// A Sentinel behind another tunnel cannot report the same address, so no other tunnel is opened.
-void ProductionSearch::askSentinels(const QString& via)
+/// Servers name each other by TCP addresses, which a saved socket does not show.
+void ProductionSearch::askSavedSockets()
 {
-    for (qsizetype i = 0; i < m_book.connections.size(); ++i) {
-        const ConnectionSpec saved = m_book.connections.at(i).specs.value(0);
-        if (saved.topology != Topology::Sentinel || saved.endpoint().via != via)
-            continue;
+    if (std::exchange(m_hasAskedSockets, true))
+        return;
 
-        for (const Endpoint& sentinel : saved.endpoints) {
-            const auto takeMaster = [this, i, sentinel](const Result<ReplyView>& reply) {
-                if (!reply || reply->size() != 2)
-                    return;
-                const QString host = QString::fromUtf8(reply->at(0).bytes());
-                const quint16 port = reply->at(1).toByteArray().toUShort();
-                m_book.connections[i].specs += specWithEndpoints({ reportedEndpoint(host, port, sentinel) });
-            };
-            openLink(withoutCredentials(sentinelSpec(saved, sentinel)),
-                [this, takeMaster, name = saved.sentinelMaster.toUtf8()](Connection& link) {
-                    ask(link, { "SENTINEL", "GET-MASTER-ADDR-BY-NAME", name }, takeMaster);
-                });
+    for (SavedConnection& saved : m_book.connections) {
+        const auto describe = [this, &saved](Connection& link) {
+            ask(link, { "INFO" },
+                [this, &link, &saved](const Result<ReplyView>& info) { takeAddresses(link, info, saved.specs); });
+        };
+        for (const QList<ConnectionSpec> specs = saved.specs; const ConnectionSpec& spec : specs) {
+            if (isLocalSocketSpec(spec))
+                openLink(withoutCredentials(memberSpec(spec, spec.endpoint())), describe);
         }
     }
 }
 
-void ProductionSearch::openLink(const ConnectionSpec& spec, std::function<void(Connection&)> whenReady)
+void ProductionSearch::askWhetherWatched(Connection& link)
+{
+    if (!hasSavedSpec(mayBeSentinelSpec))
+        return;
+
+    // Sentinels subscribe to this channel on every server that they watch.
+    const QString via = link.spec().endpoint().via;
+    ask(link, { "PUBSUB", "NUMSUB", "__sentinel__:hello" }, [this, via](const Result<ReplyView>& reply) {
+        const bool isKnown = reply && reply->size() == 2;
+        if (isKnown && reply->at(1).toInteger() == 0)
+            return;
+
+        for (SavedConnection& saved : m_book.connections) {
+            // A Sentinel behind another tunnel cannot report the same address, so no other tunnel is opened.
+            const ConnectionSpec spec = saved.specs.value(0);
+            if (!mayBeSentinelSpec(spec) || spec.endpoints.isEmpty() || spec.endpoint().via != via
+                || m_askedAsSentinel.contains(&saved))
+                continue;
+            if (spec.topology == Topology::Sentinel)
+                askSentinelsOf(saved);
+            else if (isKnown)
+                askWhetherSentinel(saved);
+        }
+    });
+}
+
+void ProductionSearch::askSentinelsOf(SavedConnection& saved)
+{
+    m_askedAsSentinel.insert(&saved);
+    const ConnectionSpec spec = saved.specs.value(0);
+    const auto askIt
+        = [this, &saved, name = spec.sentinelMaster.toUtf8()](Connection& link) { askForMaster(link, name, saved); };
+    for (const Endpoint& sentinel : spec.endpoints)
+        m_sentinels.insert(&saved, openLink(withoutCredentials(sentinelSpec(spec, sentinel)), askIt));
+}
+
+/// Unlike SENTINEL, ROLE adds nothing to the error counts of an ordinary server.
+void ProductionSearch::askWhetherSentinel(SavedConnection& saved)
+{
+    m_askedAsSentinel.insert(&saved);
+    const ConnectionSpec spec = saved.specs.value(0);
+    openLink(withoutCredentials(sentinelSpec(spec, spec.endpoint())), [this, &saved](Connection& link) {
+        ask(link, { "ROLE" }, [this, &link, &saved](const Result<ReplyView>& role) {
+            if (!role || role->size() != 2 || role->at(0).toByteArray() != "sentinel")
+                return;
+            const ReplyView names = role->at(1);
+            for (qsizetype i = 0; i < qsizetype(names.size()); ++i)
+                askForMaster(link, names.at(i).toByteArray(), saved);
+        });
+    });
+}
+
+void ProductionSearch::askForMaster(Connection& sentinel, const QByteArray& name, SavedConnection& saved)
+{
+    const auto takeMaster = [this, &saved, asked = sentinel.spec().endpoint()](const Result<ReplyView>& reply) {
+        if (!reply || reply->size() != 2)
+            return;
+        const QString host = QString::fromUtf8(reply->at(0).bytes());
+        const quint16 port = reply->at(1).toByteArray().toUShort();
+        saved.specs += specWithEndpoints({ reportedEndpoint(host, port, asked) });
+
+        for (const QList<const Connection*> peers = m_sentinels.values(&saved); const Connection* peer : peers)
+            m_awaited.remove(peer);
+    };
+    ask(sentinel, { "SENTINEL", "GET-MASTER-ADDR-BY-NAME", name }, takeMaster);
+}
+
+Connection* ProductionSearch::openLink(const ConnectionSpec& spec, std::function<void(Connection&)> whenReady)
 {
     m_links.push_back(std::make_unique<Connection>(
         spec, std::make_shared<const CommandGate>(true), oneTryOptions("lockscope-topology", m_timeout)));
     Connection* link = m_links.back().get();
-    ++m_awaited;
+    ++m_awaited[link];
 
-    connect(link, &Connection::lost, this, [this](const Error& error) {
+    connect(link, &Connection::lost, this, [this, link](const Error& error) {
         if (m_whyUnknown)
             m_whyUnknown = error;
-        settle();
+        settle(link);
     });
     connect(link, &Connection::ready, this, [this, link, whenReady = std::move(whenReady)] {
         // From here on, the handlers of the commands report a loss.
         disconnect(link, &Connection::lost, this, nullptr);
         if (!m_isFinished)
             whenReady(*link);
-        settle();
+        settle(link);
     });
     link->open();
+    return link;
 }
 
 void ProductionSearch::ask(Connection& link, const Command& command, ReplyHandler handler)
 {
-    ++m_awaited;
-    link.send(command, [this, handler = std::move(handler)](Result<ReplyView> reply) mutable {
+    ++m_awaited[&link];
+    link.send(command, [this, &link, handler = std::move(handler)](Result<ReplyView> reply) mutable {
         if (!m_isFinished)
             handler(std::move(reply));
-        settle();
+        settle(&link);
     });
 }
 
@@ -311,9 +350,13 @@ bool ProductionSearch::hasSavedSpec(const std::function<bool(const ConnectionSpe
         [&accepts](const SavedConnection& saved) { return std::ranges::any_of(saved.specs, accepts); });
 }
 
-void ProductionSearch::settle()
+void ProductionSearch::settle(const Connection* link)
 {
-    if (!m_isFinished && (--m_awaited == 0 || savedProductionFor(m_addresses, m_book)))
+    if (m_isFinished)
+        return;
+    if (--m_awaited[link] <= 0)
+        m_awaited.remove(link);
+    if (m_awaited.isEmpty() || savedProductionFor(m_addresses, m_book))
         conclude();
 }
 

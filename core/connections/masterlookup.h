@@ -21,9 +21,9 @@ using FoundProduction = Result<QString>;
 [[nodiscard]] bool hasIndirectMasters(const QList<ConnectionSpec>& servers);
 
 /// Asks the masters of `servers` for their other addresses, and for those of their replication partners and cluster
-/// nodes, and looks for these in `book`; reads only. Saved Sentinels are asked only about a server that a Sentinel may
-/// watch, without credentials, and for at most a second. Runs in the thread of `owner`, whose destruction cancels the
-/// future. Errors: why the masters are unknown, or why none has replied, after `timeout`.
+/// nodes, and looks for these in `book`; reads only. Saved sockets and Sentinels are asked only if they could add an
+/// address of these masters, without credentials, and for at most a second. Runs in the thread of `owner`, whose
+/// destruction cancels the future. Errors: why the masters are unknown, or why none has replied, after `timeout`.
 [[nodiscard]] QFuture<FoundProduction> lookUpProduction(
     const QList<ConnectionSpec>& servers, const SavedConnections& book, Milliseconds timeout, QObject* owner);
 

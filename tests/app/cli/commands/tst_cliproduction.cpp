@@ -20,6 +20,7 @@ private Q_SLOTS:
     void ownWritesNeedArming();
     void aSocketAndAPortAreOneServer();
     void aSavedReplicaProtectsItsCluster();
+    void aSavedSocketProtectsItsMaster();
     void aSavedSentinelIsNotAskedAboutAnUnwatchedServer();
     void notificationsNeedArming_data();
     void notificationsNeedArming();
@@ -101,6 +102,20 @@ void CliProductionTest::aSavedReplicaProtectsItsCluster()
         const CliResult refused = run("acquire lock:b --uri redis://" + cluster.nameOf(node).toUtf8());
         QVERIFY2(refused.status == 3 && refused.err.contains("'shards'"), refused.err.constData());
     }
+}
+
+void CliProductionTest::aSavedSocketProtectsItsMaster()
+{
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto master = SandboxServer::start(options);
+    QVERIFY(master);
+    const QByteArray port = QByteArray::number((*master)->port());
+    QCOMPARE(run("acquire lock:b --uri redis://127.0.0.1:" + port).status, 0);
+
+    ask("REPLICAOF 127.0.0.1 " + port);
+    const CliResult refused = run("acquire lock:c --uri redis://127.0.0.1:" + port);
+    QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
 }
 
 void CliProductionTest::aSavedSentinelIsNotAskedAboutAnUnwatchedServer()

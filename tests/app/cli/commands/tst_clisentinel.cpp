@@ -27,6 +27,7 @@ private Q_SLOTS:
     void scansOnTheReplica();
     void aMasterSavedAsProductionStaysSo();
     void aSavedSentinelProtectsItsServers();
+    void aSentinelSavedByAPlainAddressProtectsItsMaster();
 
 private:
     CliResult run(const QString& arguments);
@@ -361,6 +362,17 @@ void CliSentinelTest::aSavedSentinelProtectsItsServers()
         const CliResult refused = run(QStringLiteral("acquire lock:b --uri redis://") + address);
         QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
     }
+}
+
+void CliSentinelTest::aSentinelSavedByAPlainAddressProtectsItsMaster()
+{
+    m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
+    const QString save = QStringLiteral("connections add orders --environment production --uri redis://127.0.0.1:%1");
+    QCOMPARE(run(save.arg(m_sentinels->sentinelPort(1))).status, 0);
+
+    const QString master = m_sentinels->servers().server(0).tcpSpec().endpoint().text();
+    const CliResult refused = run(QStringLiteral("acquire lock:b --uri redis://") + master);
+    QVERIFY2(refused.status == 3 && refused.err.contains("'orders'"), refused.err.constData());
 }
 
 QTEST_GUILESS_MAIN(CliSentinelTest)
