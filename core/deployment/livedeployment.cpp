@@ -205,8 +205,11 @@ int LiveDeployment::quorumMasters() const { return serverCountOf(d->options.spec
 std::optional<LockDelta> LiveDeployment::takeDelta()
 {
     std::optional<LockDelta> delta = d->mailbox.take();
-    if (delta)
-        d->thread.post([](EngineWorker& worker) { worker.onDeltaTaken(); });
+    if (!delta)
+        return delta;
+
+    delta->status.readOnly = isReadOnly(); // the gate may have opened since the delta was made
+    d->thread.post([](EngineWorker& worker) { worker.onDeltaTaken(); });
     return delta;
 }
 
@@ -350,6 +353,22 @@ void LiveDeployment::lookFor(const QByteArray& glob)
 void LiveDeployment::setVisibleLocks(const std::vector<LockId>& ids)
 {
     d->thread.post([ids](EngineWorker& worker) { worker.setVisibleLocks(ids); });
+}
+
+void LiveDeployment::withholdWrites() { d->gate->setReadOnly(true); }
+
+bool LiveDeployment::withholdsWrites() const { return d->gate->access().readOnly && !d->options.readOnly; }
+
+void LiveDeployment::permitWrites()
+{
+    if (!withholdsWrites())
+        return;
+
+    d->gate->setReadOnly(false);
+    // The gate may have refused the first CONFIG SET.
+    if (d->options.watch.enableNotifications)
+        answerNotificationQuestion(true);
+    Q_EMIT writeAccessChanged();
 }
 
 void LiveDeployment::answerNotificationQuestion(bool enable)

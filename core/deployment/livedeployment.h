@@ -56,6 +56,11 @@ public:
     void useNewFamilies() override;
     /// From now on, applies the marks that other processes set. An invalid file changes nothing.
     void followMarks();
+    /// Makes the deployment read-only until permitWrites(). Call it before start().
+    void withholdWrites();
+    /// Also enables the notifications that the options consent to. Does nothing unless writes are withheld.
+    void permitWrites();
+    [[nodiscard]] bool withholdsWrites() const;
     void sampleAllPossible(bool all) override;
     [[nodiscard]] Status markKey(qint32 database, const QByteArray& key, std::optional<KeyMark> mark) override;
     void setVerifyRate(int keysPerSecond) override;

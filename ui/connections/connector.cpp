@@ -13,7 +13,9 @@
 #include "connections/secretstore.h"
 #include "connections/unreadproduction.h"
 #include "deployment/followedaddress.h"
+#include "deployment/livedeployment.h"
 #include "errors/diagnosis.h"
+#include "errors/errortext.h"
 #include "memory/markfile.h"
 #include "operations/heldlocksquestion.h"
 
@@ -22,6 +24,8 @@
 namespace lockscope {
 
 namespace {
+
+constexpr Milliseconds productionLookupPatience { 5000 };
 
 /// Databases and key patterns that were given for this session replace the saved ones.
 void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
@@ -141,6 +145,13 @@ void Connector::connectAfterKubectl()
 
 void Connector::adopt(std::unique_ptr<Deployment> deployment)
 {
+    // The lookup takes longer than the first CONFIG SET.
+    if (auto* live = qobject_cast<LiveDeployment*>(deployment.get())) {
+        if (const Result<SavedConnections> saved = m_options.book.load(); saved && mayBeSavedAsProduction(*saved))
+            live->withholdWrites();
+    }
+    m_explainsWithheldWrites = false;
+
     m_session.setDeployment(deployment.get());
     m_deployment = std::move(deployment);
     m_areMastersKnown = false;
@@ -153,24 +164,60 @@ void Connector::adopt(std::unique_ptr<Deployment> deployment)
     });
 }
 
+bool Connector::mayBeSavedAsProduction(const SavedConnections& saved) const
+{
+    return m_choice.environment != Environment::Production && !keepsOwnEnvironment(m_choice)
+        && mayLeadToProduction(m_choice.masters(), saved);
+}
+
 void Connector::protectSavedMasters()
 {
-    const Result<SavedConnections> saved = m_options.book.load();
-    if (!m_areMastersKnown || m_choice.environment == Environment::Production || keepsOwnEnvironment(m_choice) || !saved
-        || !mayLeadToProduction(m_choice.masters(), *saved))
+    if (!m_areMastersKnown)
         return;
+    const Result<SavedConnections> saved = m_options.book.load();
+    if (!saved)
+        return retryProtection(saved.error());
+    if (!mayBeSavedAsProduction(*saved))
+        return permitWrites();
 
-    static constexpr Milliseconds patience { 5000 };
     const QPointer<Deployment> asked = m_deployment.get();
-    onFinished(lookUpProduction(m_choice.masters(), *saved, patience, asked.data()), this,
+    onFinished(lookUpProduction(m_choice.masters(), *saved, productionLookupPatience, asked.data()), this,
         [this, asked](const FoundProduction& found) {
             if (!asked || asked.data() != m_deployment.get())
                 return;
-            if (!found && found.error().kind != ErrorKind::Authentication)
-                QTimer::singleShot(patience, asked.data(), [this] { protectSavedMasters(); });
-            else if (found && !found->isEmpty())
+            if (!found)
+                retryProtection(found.error());
+            else if (found->isEmpty())
+                permitWrites();
+            else
                 protect();
         });
+}
+
+void Connector::retryProtection(const Error& error)
+{
+    // A server that is down or rejects the login has its own message.
+    const auto isReachable = [this] { return m_session.status().link == LinkState::Ready; };
+    const auto* live = qobject_cast<LiveDeployment*>(m_deployment.get());
+    if (live && live->withholdsWrites() && isReachable() && !std::exchange(m_explainsWithheldWrites, true))
+        m_notice.showMessage(Tone::Warning,
+            tr("Lockscope cannot tell yet whether this server is saved as production, so it does not write or enable "
+               "notifications. Retrying\u2026"),
+            errorMessage(error));
+
+    const bool isLoginRejected = error.kind == ErrorKind::Authentication;
+    QTimer::singleShot(productionLookupPatience, m_deployment.get(), [this, isReachable, isLoginRejected] {
+        if (!isLoginRejected || isReachable())
+            protectSavedMasters();
+    });
+}
+
+void Connector::permitWrites()
+{
+    if (std::exchange(m_explainsWithheldWrites, false))
+        m_notice.clear();
+    if (auto* live = qobject_cast<LiveDeployment*>(m_deployment.get()))
+        live->permitWrites();
 }
 
 /// An address that plainly leads further is followed, in the next turn: the deployment is still telling.

@@ -13,6 +13,7 @@ class SavedConnectionsFile;
 class HeldLocks;
 class MessageStrip;
 struct SavedConnection;
+struct SavedConnections;
 class SecretStore;
 class Session;
 class Settings;
@@ -61,7 +62,10 @@ Q_SIGNALS:
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
     [[nodiscard]] bool isSavedAsProduction(const ConnectionChoice& choice) const;
+    [[nodiscard]] bool mayBeSavedAsProduction(const SavedConnections& saved) const; ///< by another address
     void protectSavedMasters(); ///< those that are saved by another address
+    void retryProtection(const Error& error);
+    void permitWrites();
     void connectAfterKubectl();
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
@@ -77,6 +81,7 @@ private:
     ConnectionChoice m_choice;
     bool m_hasSentinelRefused = false; ///< the last failure: typed credentials are for the Sentinels
     bool m_areMastersKnown = false; ///< to the current deployment
+    bool m_explainsWithheldWrites = false; ///< in the notice
     int m_verifyRate;
     std::unique_ptr<Deployment> m_deployment;
     std::unique_ptr<QObject> m_preparation; ///< owns the kubectl that the current choice waits for

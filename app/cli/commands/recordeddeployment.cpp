@@ -138,6 +138,10 @@ void RecordedDeployment::open()
     options.watch.leadsOn = mayLeadOn(options.specs);
     const Status opened = LiveDeployment::create(options).and_then([this](std::unique_ptr<LiveDeployment> made) {
         m_deployment = std::move(made);
+        if (m_target.invocation.isWriting()) {
+            m_deployment->withholdWrites();
+            protectSavedMasters();
+        }
         m_deployment->start();
         armIfAsked();
         return m_job.attach(*m_deployment);
@@ -153,6 +157,32 @@ void RecordedDeployment::open()
         return handleFailure(opened.error());
     m_startError = opened.error();
     Q_EMIT startFailed(opened.error());
+}
+
+// The lookup at startup says nothing about a server that was down then, or about an address that was followed since.
+void RecordedDeployment::protectSavedMasters()
+{
+    LiveDeployment* deployment = m_deployment.get();
+    const std::optional<QFuture<Result<QString>>> lookup = beginProductionLookup(m_target.invocation, deployment);
+    if (!lookup)
+        return deployment->permitWrites();
+
+    onFinished(*lookup, deployment, [this, deployment](const Result<QString>& found) {
+        if (m_retry.isActive() || deployment != m_deployment.get())
+            return; // the next deployment asks again
+        if (!found) {
+            if (found.error().kind != ErrorKind::Authentication)
+                QTimer::singleShot(firstDeploymentRetry, deployment, [this] { protectSavedMasters(); });
+            return;
+        }
+        if (found->isEmpty())
+            return deployment->permitWrites();
+
+        treatAsSaved(m_target.invocation, *found);
+        if (const Status consent = checkProductionConsent(m_target.invocation); !consent)
+            return m_job.complain(errorMessage(consent.error()));
+        m_retry.start(0);
+    });
 }
 
 void RecordedDeployment::armIfAsked()

@@ -43,6 +43,7 @@ Q_SIGNALS:
 private:
     void fetchPassword();
     void open();
+    void protectSavedMasters();
     void armIfAsked();
 
     NamedDeployment m_target;

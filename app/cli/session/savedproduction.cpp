@@ -22,13 +22,6 @@ bool namesItsEnvironment(const Invocation& invocation, const SavedConnections& b
     return named && named->environment != Environment::Unspecified;
 }
 
-void treatAsSaved(Invocation& invocation, const QString& name)
-{
-    invocation.savedProduction = cleanLine(name);
-    if (invocation.savedProductionUse == SavedProductionUse::Apply)
-        invocation.deployment.environment = Environment::Production;
-}
-
 bool isEnvironmentDecided(const Invocation& invocation)
 {
     return invocation.savedProductionUse == SavedProductionUse::None || invocation.typed.environment
@@ -47,13 +40,11 @@ void treatAsUnknown(Invocation& invocation, Error cause)
 
 Status lookForSavedMasters(Session& session, Invocation& invocation)
 {
-    const DeploymentOptions& deployment = invocation.deployment;
-    const Result<SavedConnections> book = SavedConnectionsFile().load();
-    if (!book || !mayLeadToProduction(deployment.specs, *book) || namesItsEnvironment(invocation, *book))
+    const std::optional<QFuture<FoundProduction>> lookup = beginProductionLookup(invocation, &session);
+    if (!lookup)
         return {};
 
-    const FoundProduction found
-        = session.await(lookUpProduction(deployment.specs, *book, deployment.timeout, &session));
+    const FoundProduction found = session.await(*lookup);
     if (found && !found->isEmpty())
         treatAsSaved(invocation, *found);
     if (found)
@@ -61,12 +52,30 @@ Status lookForSavedMasters(Session& session, Invocation& invocation)
 
     // A server that refuses this connection also refuses that of the command, which explains it better.
     const ErrorKind kind = found.error().kind;
-    if (hasIndirectMasters(deployment.specs) || kind == ErrorKind::Timeout || kind == ErrorKind::Cancelled)
+    if (hasIndirectMasters(invocation.deployment.specs) || kind == ErrorKind::Timeout || kind == ErrorKind::Cancelled)
         return fail(found.error());
     return {};
 }
 
 } // namespace
+
+void treatAsSaved(Invocation& invocation, const QString& name)
+{
+    invocation.savedProduction = cleanLine(name);
+    if (invocation.savedProductionUse == SavedProductionUse::Apply)
+        invocation.deployment.environment = Environment::Production;
+}
+
+std::optional<QFuture<FoundProduction>> beginProductionLookup(const Invocation& invocation, QObject* owner)
+{
+    if (isEnvironmentDecided(invocation))
+        return {};
+    const DeploymentOptions& deployment = invocation.deployment;
+    const Result<SavedConnections> book = SavedConnectionsFile().load();
+    if (!book || !mayLeadToProduction(deployment.specs, *book) || namesItsEnvironment(invocation, *book))
+        return {};
+    return lookUpProduction(deployment.specs, *book, deployment.timeout, owner);
+}
 
 void applySavedProduction(Invocation& invocation)
 {
@@ -87,7 +96,7 @@ Status applySavedMasters(Session& session, Invocation& invocation)
 {
     invocation.offersWrites = invocation.offersWrites && session.streams().outIsTerminal;
     const bool canWrite = invocation.mayWrite || invocation.isWriting() || invocation.offersWrites;
-    if (canWrite && !isEnvironmentDecided(invocation)) {
+    if (canWrite) {
         if (const Status looked = lookForSavedMasters(session, invocation); !looked)
             return looked;
     }

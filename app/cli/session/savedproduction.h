@@ -5,6 +5,8 @@
 #include "cli/options/invocation.h"
 #include "redis/writeaccess.h"
 
+#include <QFuture>
+
 #include <optional>
 
 // A server that is saved as production stays so if a command reaches it by its address.
@@ -20,6 +22,11 @@ void applySavedProduction(Invocation& invocation);
 /// command runs. Errors: why those addresses are unknown, if a saved production connection could have one of them; and
 /// those of checkProductionConsent().
 [[nodiscard]] Status applySavedMasters(Session& session, Invocation& invocation);
+/// The same lookup without waiting, for a deployment that reconnects by itself; no value if the environment is decided.
+[[nodiscard]] std::optional<QFuture<Result<QString>>> beginProductionLookup(
+    const Invocation& invocation, QObject* owner);
+/// Applies the saved production connection that the lookup has found.
+void treatAsSaved(Invocation& invocation, const QString& name);
 /// Errors: Invocation::unknownProduction for a command that writes; Usage for --enable-notifications without --arm.
 [[nodiscard]] Status checkProductionConsent(const Invocation& invocation);
 /// What --arm asks of a deployment with this access. No value if the command needs no writes enabled.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/version.h"
 #include "redis/sandboxserver.h"
+#include "support/blockingclient.h"
 #include "support/buildpaths.h"
+#include "support/clifixture.h"
 #include "support/testsupport.h"
 
 #include <QImage>
@@ -23,6 +25,7 @@ private Q_SLOTS:
     void picturesTheSandbox();
     void takesTheUriFromTheEnvironment();
     void opensTheServerThatIsNamed();
+    void enablesNotificationsOnlyOutsideProduction();
     void picturesARecording();
     void aMissingFileIsNoServer_data();
     void aMissingFileIsNoServer();
@@ -163,6 +166,42 @@ void ProgramTest::opensTheServerThatIsNamed()
         QVERIFY2(outcome.status == 0, qPrintable(address + QString::fromUtf8(outcome.errors)));
         QVERIFY(!QImage(file).isNull());
     }
+}
+
+void ProgramTest::enablesNotificationsOnlyOutsideProduction()
+{
+    using namespace Qt::StringLiterals;
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto production = SandboxServer::start(options);
+    VERIFY_RESULT(production);
+    BlockingClient client((*production)->socketPath());
+    const QList<QByteArray> reset { "CONFIG", "SET", "notify-keyspace-events", "" };
+    const QList<QByteArray> read { "CONFIG", "GET", "notify-keyspace-events" };
+    client.run(reset);
+
+    CliFixture cli(cliPath());
+    cli.ask(reset);
+    const QString config = cli.path(u"config"_s);
+    cli.setEnvironment(u"XDG_CONFIG_HOME"_s, config);
+    const QString save = u"connections add orders --environment production --uri redis://127.0.0.1:%1"_s;
+    QCOMPARE(cli.run(save.arg((*production)->port()).split(u' ')).status, 0);
+
+    const QString enable = u"--enable-notifications"_s;
+    const Outcome outcome = run({ (*production)->socketPath(), enable, u"--screenshot"_s, cli.path(u"window.png"_s) },
+        { { u"XDG_CONFIG_HOME"_s, config } });
+    QVERIFY2(outcome.status == 0, outcome.errors.constData());
+    QCOMPARE(client.run(read).items.value(1).text, QByteArray());
+
+    QProcess unrelated;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);
+    environment.insert(u"XDG_CONFIG_HOME"_s, config);
+    unrelated.setProcessEnvironment(environment);
+    unrelated.start(guiPath(), { u"--uri"_s, cli.uri(), enable });
+    QTRY_VERIFY_WITH_TIMEOUT(cli.ask(read).trimmed() != "notify-keyspace-events", 60'000);
+    unrelated.kill();
+    QVERIFY(unrelated.waitForFinished());
 }
 
 void ProgramTest::picturesARecording()
