@@ -4,12 +4,15 @@
 #include "base/files/savefile.h"
 #include "cli/output/clitext.h"
 #include "cli/output/stressreporttext.h"
+#include "cli/output/terminalstyle.h"
 #include "cli/session/terminalprompt.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
 #include "lab/report/stressjunit.h"
 #include "lab/report/stressprogramtext.h"
 #include "lab/stressprogramtest.h"
+
+#include <utility>
 
 namespace lockscope::cli {
 
@@ -40,9 +43,15 @@ Result<ProgramReport> awaitProgramTest(Session& session, const ProgramConfig& co
     QEventLoop loop;
     QObject::connect(&test, &ProgramTest::finished, &loop, &QEventLoop::quit);
     QSet<QString> printed;
-    QObject::connect(&test, &ProgramTest::progressed, &loop, [&session, &test, &printed] {
+    QString stage;
+    QObject::connect(&test, &ProgramTest::progressed, &loop, [&session, &test, &printed, &stage] {
         for (const QStringList lines = newFailureLines(test.report().checks, printed); const QString& line : lines)
             session.note(line);
+
+        // A log shows no status line, and would stay silent for minutes.
+        const bool isNewStage = std::exchange(stage, test.report().stage) != test.report().stage;
+        if (isNewStage && !TerminalStyle::of(session.streams().err).canRewriteLine)
+            session.note(stage);
         session.showStatus(programProgressText(test.report()));
     });
     QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &test, &ProgramTest::stop);

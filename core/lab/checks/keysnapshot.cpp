@@ -3,6 +3,7 @@
 
 #include "base/lookup.h"
 #include "lab/model/stresstext.h"
+#include "locks/lockrecord.h"
 
 #include <QSet>
 
@@ -53,6 +54,8 @@ LockHarm harmToKey(const SnapshotKey& held, const SnapshotKey* later)
 
 } // namespace
 
+Milliseconds cappedTtl(Milliseconds ttl) { return std::min(ttl, Milliseconds(maximumTtlMs)); }
+
 QString harmText(LockHarm harm)
 {
     return harm == LockHarm::Deleted    ? StressText::tr("%1's lock is gone, although %1 still holds it.")
@@ -83,7 +86,7 @@ bool KeySnapshot::hasTtl(Milliseconds ttl, SteadyTime writtenAfter) const
 {
     return std::ranges::any_of(keys, [&](const SnapshotKey& key) {
         const Milliseconds left(key.ttlMs);
-        const bool isLongEnough = left + (receivedAt - writtenAfter) >= ttl * 9 / 10;
+        const bool isLongEnough = cappedTtl(left) + (receivedAt - writtenAfter) >= cappedTtl(ttl) * 9 / 10;
         return key.ttlMs >= 0 && isLongEnough && left <= ttl * 11 / 10 + Milliseconds(1000);
     });
 }
@@ -108,7 +111,7 @@ LockHarm KeySnapshot::harmIn(const KeySnapshot& later) const
 {
     LockHarm harm = LockHarm::Unknown;
     for (const SnapshotKey& key : keys) {
-        const bool mayHaveExpired = key.ttlMs >= 0 && later.receivedAt >= requestedAt + Milliseconds(key.ttlMs - 1);
+        const bool mayHaveExpired = key.ttlMs >= 0 && later.receivedAt >= requestedAt + cappedTtl(Milliseconds(key.ttlMs - 1));
         const auto isItsTokenKey = [&key](const SnapshotKey& other) { return accompaniesTokenKey(key, other); };
         if (mayHaveExpired || std::ranges::any_of(keys, isItsTokenKey))
             continue;

@@ -10,6 +10,9 @@
 
 namespace lockscope {
 
+/// At most a century. A TTL needs this before it meets a time or a clock's duration, whose nanoseconds would overflow.
+[[nodiscard]] Milliseconds cappedTtl(Milliseconds ttl);
+
 /// One key on one server.
 struct SnapshotKey {
     int server = 0;

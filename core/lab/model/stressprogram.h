@@ -80,6 +80,7 @@ struct ProgramReport {
     ProgramAdvice advice = ProgramAdvice::None;
     /// The test that follows `advice`, if one can be suggested. For ProgramAdvice::Trigger, its trigger is an example.
     std::optional<ProgramConfig> nextRun {};
+    QString stage {}; ///< names the possible lock whose test began last; empty before the first
 
     /// Failed, Passed or NotTested.
     [[nodiscard]] CheckResult result() const;

@@ -37,7 +37,7 @@ Task<> KeyDaemonRun::observe()
 
     // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
     m_hasWatchedWholeTtl = isSignaledBeforeRenewal(longestRun(), m_key)
-        && *longestRun().signaledAt >= longestHold().acquisition.sentAt() + *m_hold.ttl();
+        && *longestRun().signaledAt >= longestHold().acquisition.sentAt() + cappedTtl(*m_hold.ttl());
     if (m_hasWatchedWholeTtl)
         co_await repeatMissedRuns(*this, ProgramCheck::LateRelease, schedule);
 }
@@ -63,7 +63,7 @@ Task<QString> KeyDaemonRun::record(Milliseconds renewalTime)
         const std::optional<Milliseconds> duration = m_context.config.duration;
         const bool hasOvertime = awaitedRenewals > 0 && duration && !m_hasWatchedWholeTtl;
         run.continueUntil(hasOvertime ? start + *duration + m_context.budget.overtime : SteadyTime::min());
-        run.endBy(awaitedRenewals > 0 ? step.sentAt() + renewalTime : SteadyTime::max());
+        run.endBy(awaitedRenewals > 0 ? step.sentAt() + cappedTtl(renewalTime) : SteadyTime::max());
         return false;
     };
     co_await run.finish(releases);

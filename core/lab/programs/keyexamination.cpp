@@ -221,9 +221,9 @@ void KeyExamination::checkLease(const ProgramTrace& run, bool hasDeadline)
         keepsOldTime = keepsOldTime || (hasDeadline && renewsOnlyTtl && mayHoldTime(*held));
         isOverdue = isOverdue || (deadline && m_work.appearsIn(run, std::max(*deadline, steps[i].sentAt()), until));
 
-        const bool mayHaveExpired = until >= steps[i].after.requestedAt + Milliseconds(held->ttlMs - 1);
+        const bool mayHaveExpired = until >= steps[i].after.requestedAt + cappedTtl(Milliseconds(held->ttlMs - 1));
         const bool isUsedLater = next && !next->stateBefore(m_key) && next->shape != m_hold.attemptShape();
-        const SteadyTime expiry = steps[i].after.receivedAt + Milliseconds(held->ttlMs);
+        const SteadyTime expiry = steps[i].after.receivedAt + cappedTtl(Milliseconds(held->ttlMs));
         hasExpired = hasExpired || (mayHaveExpired && (isUsedLater || m_work.appearsIn(run, expiry, until)));
     }
 
@@ -268,7 +268,7 @@ Task<QString> KeyExamination::crashBeforeTtl()
     if (!co_await successor.runUpTo([this](const ProgramStep& step) { return step.names(m_key); }))
         co_return missedRunText(successor.trace(), m_context.secrets);
     if (m_hold.ttl() && (!m_plan.isSynchronous || m_exclusion.refusal()->hasWaited))
-        successor.continueUntil(steadyNow() + std::min(timeToProveSkipping(*m_hold.ttl()), m_context.budget.takeover));
+        successor.continueUntil(steadyNow() + std::min(timeToProveSkipping(cappedTtl(*m_hold.ttl())), m_context.budget.takeover));
     co_await successor.finish([this](const ProgramStep& step) { return step.changes(m_key); });
     judgeCrash(crashed.step(), successor.trace(), isAged);
     co_return QString();
@@ -294,7 +294,7 @@ void KeyExamination::judgeCrash(const ProgramStep& acquisition, const ProgramTra
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
             explainMistake(Mistake::TtlSetSeparately, QString()).fix);
-    if (isWaiting && successor.endedAt <= steps.first().sentAt() + *m_hold.ttl())
+    if (isWaiting && successor.endedAt <= steps.first().sentAt() + cappedTtl(*m_hold.ttl()))
         return m_checks.block(check,
             StressText::tr("A crash left %1 without a TTL, and the next run was still waiting for it when the lab "
                            "ended that run. Set the key and its TTL in one command. If the program replaces such a "
@@ -366,7 +366,7 @@ void KeyExamination::judgeOutageOfHolder(const ScheduleOutcome& outcome)
         return;
     }
 
-    const SteadyTime expiry = failedAt + Milliseconds(outcome.position.step().stateBefore(m_key)->ttlMs);
+    const SteadyTime expiry = failedAt + cappedTtl(Milliseconds(outcome.position.step().stateBefore(m_key)->ttlMs));
     if (m_work.appearsIn(outcome.trace, expiry))
         m_checks.remark(ProgramCheck::LateRenewal, StressText::tr("The work continues after a failed renewal"),
             StressText::tr("A run whose renewals failed with errors went on with its work after the lock had expired."),

@@ -194,7 +194,7 @@ SchedulePositions KeySchedule::outages(bool isThorough) const
 
     const auto keepsWorkProtected = [this](const SchedulePosition& renewal) {
         const SnapshotKey* const held = renewal.step().stateBefore(m_key);
-        const Milliseconds left(held ? held->ttlMs : -1);
+        const Milliseconds left = cappedTtl(Milliseconds(held ? held->ttlMs : -1));
         const bool isFinite = renewal.model.exitCode || renewal.model.triggerEndedAt;
         return renewal.role == CommandRole::Renewal && left.count() >= 0 && left <= m_context.budget.overtime
             && m_work.appearsIn(
@@ -390,7 +390,7 @@ Task<bool> KeySchedule::runUpTo(ProgramRun& run, SchedulePosition position)
             repeats += isAlike(trace.steps[counted]) ? 1 : 0;
         if (step.names(m_key) && !trace.signaledAt && !std::exchange(isPaced, true)) {
             if (position.followsSignal())
-                run.endBy(steadyNow() + m_hold.ttl().value_or(programlimits::overtime) / 2);
+                run.endBy(steadyNow() + cappedTtl(m_hold.ttl().value_or(programlimits::overtime)) / 2);
             else
                 run.continueUntil(steadyNow() + timeToReach);
         }
@@ -442,7 +442,7 @@ Task<> KeySchedule::cutOff(ProgramRun& run, SchedulePosition position)
         run.endBy(end);
     } else if (position.role == CommandRole::Renewal) {
         run.continueUntil(
-            steadyNow() + Milliseconds(position.step().stateBefore(m_key)->ttlMs) + timeToFollow(position, m_key));
+            steadyNow() + cappedTtl(Milliseconds(position.step().stateBefore(m_key)->ttlMs)) + timeToFollow(position, m_key));
     }
 
     while (co_await run.next()) {

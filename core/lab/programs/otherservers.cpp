@@ -121,6 +121,17 @@ bool OtherServers::canExplain(const LockCheck& check) const
     return areSeen() && check.name == "acquire_error";
 }
 
+// The lab may have overlooked further servers.
+void OtherServers::mentionQuorum(ProgramReport& report) const
+{
+    for (LockCheck& check : report.checks) {
+        if (areSeen() && check.name == "exclusion" && check.result == CheckResult::Failed)
+            check.fix += u' '
+                + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
+                                 "case, test the program with only the private server.");
+    }
+}
+
 // Even without a quorum, a program may fall back to another server after an error, so no failure of
 // acquire_error stands.
 bool OtherServers::withdrawVerdicts(ProgramReport& report) const

@@ -30,6 +30,8 @@ public:
     }
     /// Withdraws the verdicts that the other servers could explain, and returns whether there were any.
     bool withdrawVerdicts(ProgramReport& report) const;
+    /// Adds a hint at a quorum to each failure of exclusion, if another server was seen. Call it once for a report.
+    void mentionQuorum(ProgramReport& report) const;
     [[nodiscard]] bool canExplain(const LockCheck& check) const;
 
 private:

@@ -27,7 +27,7 @@ constexpr std::array<std::pair<const char*, const char*>, 7> programCheckNames {
         QT_TRANSLATE_NOOP("lockscope::Stress", "An error or a lost reply is not taken for an acquisition") },
 } };
 
-/// What to do if the program is meant to behave like this.
+/// What to do if the program is meant to behave like this; empty if it cannot be.
 QString exceptionText(Mistake mistake, const QByteArray& key)
 {
     const QString pattern = shellWord(withMaskedUrls(literalPattern(key)));
@@ -39,6 +39,8 @@ QString exceptionText(Mistake mistake, const QByteArray& key)
             StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
             StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
             .arg(pattern);
+    if (hasLockName(ProgramKey { 0, key }))
+        return {};
     return textForProgram(StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."),
         StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."))
         .arg(pattern);
@@ -49,11 +51,8 @@ QString exceptionText(Mistake mistake, const QByteArray& key)
 void ProgramChecks::convict(ProgramCheck check, Mistake mistake, const MistakeText& wording)
 {
     MistakeText text = wording.cause.isEmpty() ? explainMistake(mistake, {}) : wording;
-    if (check == ProgramCheck::Exclusion || check == ProgramCheck::AcquireError)
-        text.fix += u' '
-            + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
-                             "case, test the program with only the private server.");
-    text.fix += u' ' + exceptionText(mistake, m_key);
+    if (const QString exception = exceptionText(mistake, m_key); !exception.isEmpty())
+        text.fix += u' ' + exception;
     m_steps.last().isWrong = true;
     ++m_convictions;
     add(check, CheckResult::Failed, text);

@@ -73,6 +73,27 @@ bool takesOrFreesLock(const ProgramStep& step)
     return step.isConditional && (step.acquires(step.keys.value(0)) || step.releases(step.keys.value(0)));
 }
 
+ProgramKeys keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
+{
+    ProgramKeys created;
+    for (const ProgramStep& step : steps)
+        created += step.isConditional == isConditional ? step.acquiredKeys() : ProgramKeys();
+    return firstOfEach(created, std::identity());
+}
+
+/// Whether the step does no more than prolong some of `locks`, by their TTLs or by a time in their values.
+bool onlyRenewsLocks(const ProgramStep& step, const ProgramKeys& locks)
+{
+    const auto isRenewed = [&](const ProgramKey& key) {
+        const SnapshotKey* const before = step.stateBefore(key);
+        const SnapshotKey* const after = step.stateAfter(key);
+        return before && after && locks.contains(key) && !step.shortens(key) && hasSameOwnerName(*before, *after);
+    };
+    const auto isWork
+        = [&](const ProgramKey& key) { return !isRenewed(key) && (step.storesValue(key) || step.releases(key)); };
+    return std::ranges::any_of(step.keys, isRenewed) && std::ranges::none_of(step.keys, isWork);
+}
+
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
 void findRefusalWait(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
 {
@@ -97,8 +118,11 @@ void findSkippedWrites(
             sent.insert(step.shape);
     }
 
-    const auto counts = [&key = hold.key](const ProgramStep& step) {
-        return step.names(key) ? isWriteOfLockHolder(step, key) : step.hasWritten();
+    // The heartbeat of a lock that the run already had shows nothing, whether a refused run repeats or omits it.
+    const ProgramKeys outerLocks = keysAcquiredIn(hold.earlier, true);
+    const ProgramKeys innerLocks = keysAcquiredIn(hold.steps, true);
+    const auto counts = [&key = hold.key, &outerLocks](const ProgramStep& step) {
+        return step.names(key) ? isWriteOfLockHolder(step, key) : step.hasWritten() && !onlyRenewsLocks(step, outerLocks);
     };
     for (const ProgramSteps writes = usualWritesAmong(itemsWhere(hold.steps, counts), twin);
          const ProgramStep& step : writes) {
@@ -107,7 +131,7 @@ void findSkippedWrites(
         const bool hadTime = trace.hasFinished() || refusal.hasWaited || refusal.hasRetried
             || trace.endedAt - refusal.attempt.sentAt() > needed;
         if (sent.contains(step.shape))
-            refusal.repeatsWrites = refusal.repeatsWrites || (!isOwn && !takesOrFreesLock(step));
+            refusal.repeatsWrites = refusal.repeatsWrites || (!isOwn && !takesOrFreesLock(step) && !onlyRenewsLocks(step, innerLocks));
         else if (hadTime && isOwn)
             refusal.hasSkippedOwnWrite = true;
         else if (hadTime)
@@ -192,14 +216,6 @@ bool isReleasedByUniqueToken(const ProgramHold& hold, const ProgramHold& twin)
     };
     const bool compares = isScriptCall(release.name()) || (release.mayCompare && release.name().startsWith("DEL"));
     return compares && std::ranges::any_of(hold.token().parts, isToken);
-}
-
-ProgramKeys keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
-{
-    ProgramKeys created;
-    for (const ProgramStep& step : steps)
-        created += step.isConditional == isConditional ? step.acquiredKeys() : ProgramKeys();
-    return firstOfEach(created, std::identity());
 }
 
 /// Printed work decides if there is any. A note about the holder, in a key that is named after the lock, is not work.

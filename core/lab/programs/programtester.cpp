@@ -117,6 +117,7 @@ void ProgramTester::finish(const QString& obstacle)
         return;
     m_trial.reset();
     const bool hasWithdrawn = m_otherServers.withdrawVerdicts(m_report);
+    m_otherServers.mentionQuorum(m_report);
     noteUntestedGroups();
 
     // A program that never reached the private server has no quorum to speak of, only a wrong address.
@@ -159,8 +160,12 @@ Task<> ProgramTester::test(Trial& trial)
     const ProgramKeys examined = keys.mid(0, m_budget.keys);
     const auto precedesWork = [this](const ProgramKey& key) { return ProgramWork(m_first, m_second, key).isKnown(); };
     context.hasEarlyQuorum = m_otherServers.areSeveral() && std::ranges::none_of(examined, precedesWork);
-    for (const ProgramKey& key : examined)
+    for (const ProgramKey& key : examined) {
+        m_report.stage = StressText::tr("Testing %1 (possible lock %2 of %3)…")
+                             .arg(programKeyText(key.name), QString::number(examined.indexOf(key) + 1), QString::number(examined.size()));
+        reportProgress();
         co_await examine(context, key);
+    }
     for (const ProgramKey& key : std::as_const(m_locks)) {
         if (isProgramsOwnKey(m_config, key))
             noteUntestedWrites(context, key);

@@ -286,7 +286,7 @@ void ScheduleVerdict::judgeHarmOfRefusedRun(const ScheduleOutcome& outcome)
 
     const bool isUnconditional = harm.blindlyWritten.contains(m_key) && !hasRead;
     const bool isHoldersCode = m_hold.shapesOfRun.contains(harm.shape);
-    const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= *m_hold.ttl();
+    const bool hasOutwaitedTtl = m_hold.ttl() && harm.sentAt() - outcome.metStep().sentAt() >= cappedTtl(*m_hold.ttl());
     const bool mayBeRepair = harm.stateBefore(m_key)->ttlMs < 0 && hasRead;
     if (isOnlyCleanedUp())
         return excuse(check, harm, cleanupText());

@@ -386,6 +386,7 @@ QByteArray programReportToJson(const ProgramReport& report)
     return jsonObject([&](JsonWriter& writer) {
         writer.field("result", checkResultName(report.result()));
         writer.field("summary", programHeadline(report));
+        writer.fieldOrNull("unfinished_wait", programWaiterText(report));
         writer.field("runs", report.runs);
         writer.field("elapsed_ms", report.elapsedMs);
         writer.field("program_exit_code", report.exitCode);

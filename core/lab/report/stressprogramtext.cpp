@@ -92,6 +92,25 @@ QStringList unseenWriteSentences(const ProgramLock& lock)
     return sentences;
 }
 
+/// One for each finding, with the keys that it concerns.
+QStringList programRemarkSentences(const ProgramReport& report)
+{
+    QStringList findings;
+    QHash<QString, QByteArrayList> keys;
+    for (const LockCheck& check : report.checks) {
+        if (check.result != CheckResult::Remark)
+            continue;
+        if (!keys.contains(check.finding))
+            findings += check.finding;
+        keys[check.finding] += check.key;
+    }
+
+    QStringList sentences;
+    for (const QString& finding : std::as_const(findings))
+        sentences += StressText::tr("Remark on %1: %2.").arg(programKeysText(keys[finding]), finding);
+    return sentences;
+}
+
 QString programPassText(const ProgramReport& report)
 {
     QByteArrayList locks;
@@ -101,26 +120,16 @@ QString programPassText(const ProgramReport& report)
     if (!report.untestedGroups.isEmpty())
         untested += programKeysText(report.untestedGroups, untestedGroupsNamed);
 
-    const auto waited
-        = std::ranges::find_if(report.locks, [](const ProgramLock& lock) { return lock.waiterDuration.has_value(); });
+    const QStringList remarks = programRemarkSentences(report);
     QStringList sentences;
-    if (countChecks(report.checks, CheckResult::Remark) > 0)
-        sentences += StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
-    else if (!untested.isEmpty() || waited != report.locks.end())
+    if (!remarks.isEmpty() || !untested.isEmpty() || !programWaiterText(report).isEmpty())
         sentences += StressText::tr("No check failed for %1.").arg(programKeysText(locks));
     else
         sentences += StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
 
+    sentences += remarks;
     if (!untested.isEmpty())
         sentences += StressText::tr("Not tested: %1.").arg(untested.join(QStringLiteral(", ")));
-    if (waited != report.locks.end())
-        sentences
-            += textForProgram(StressText::tr("A refused run was still waiting for %1 when the lab ended it; to see "
-                                             "whether it gives up and works, use --duration %2s."),
-                StressText::tr(
-                    "A refused run was still waiting for %1 when the lab ended it; to see whether it gives up "
-                    "and works, enter %2 s in “Run for”."))
-                   .arg(displayText(waited->key, longestProgramKey), QString::number(waited->waiterDuration->count()));
 
     // The lock that needs a longer run matters most.
     auto held
@@ -192,6 +201,19 @@ QString programHeadline(const ProgramReport& report)
     return text;
 }
 
+QString programWaiterText(const ProgramReport& report)
+{
+    const auto waited
+        = std::ranges::find_if(report.locks, [](const ProgramLock& lock) { return lock.waiterDuration.has_value(); });
+    if (waited == report.locks.end() || report.result() != CheckResult::Passed)
+        return {};
+    return textForProgram(StressText::tr("A refused run was still waiting for %1 when the lab ended it; to see "
+                                         "whether it gives up and works, use --duration %2s."),
+        StressText::tr("A refused run was still waiting for %1 when the lab ended it; to see whether it gives up "
+                       "and works, enter %2 s in “Run for”."))
+        .arg(displayText(waited->key, longestProgramKey), QString::number(waited->waiterDuration->count()));
+}
+
 QString programAdviceText(const ProgramReport& report)
 {
     if (report.advice == ProgramAdvice::None)
@@ -219,6 +241,8 @@ QStringList programFactLines(const ProgramReport& report)
         lines += report.obstacle;
     for (const ProgramLock& lock : report.locks)
         lines += programLockLine(lock);
+    if (const QString waiter = programWaiterText(report); !waiter.isEmpty())
+        lines += waiter;
 
     if (report.exitCode && (report.locks.isEmpty() || *report.exitCode != 0))
         lines += StressText::tr("The first run exited with code %1.").arg(*report.exitCode);

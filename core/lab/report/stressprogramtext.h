@@ -12,6 +12,8 @@ namespace lockscope {
 [[nodiscard]] QString programProgressText(const ProgramReport& report);
 /// The result, in one line.
 [[nodiscard]] QString programHeadline(const ProgramReport& report);
+/// That a pass rests on a refused run that the lab ended while it waited; usually empty. One of the facts.
+[[nodiscard]] QString programWaiterText(const ProgramReport& report);
 /// Why and how to run the test again; empty for ProgramAdvice::None.
 [[nodiscard]] QString programAdviceText(const ProgramReport& report);
 /// What was found, without the program's output and the advice.

@@ -39,8 +39,9 @@ bool mayBeOtherClientsHold(const LockInspection& seen, const QByteArray& token, 
     if (!showsHold(seen, token))
         return false;
 
-    const SteadyTime latest = seen.at + Milliseconds(seen.ttlMs) + replicatedDeadlineTolerance;
-    const SteadyTime earliest = seen.at + Milliseconds(seen.ttlMs - seen.ttlErrorMs) - replicatedDeadlineTolerance;
+    const Milliseconds ttl(std::min(seen.ttlMs, maximumTtlMs));
+    const SteadyTime latest = seen.at + ttl + replicatedDeadlineTolerance;
+    const SteadyTime earliest = seen.at + ttl - Milliseconds(seen.ttlErrorMs) - replicatedDeadlineTolerance;
     const bool hasOwnDeadline = seen.ttlMs >= 0 && earliest <= deadline.latest && latest >= deadline.earliest;
     return isTokenOfMany(token, seen.family) || (mayTokenRecur(token) && !hasOwnDeadline);
 }

@@ -79,8 +79,8 @@ LockRecord evidenceOfCandidate(const ReleaseCandidate& candidate)
 
     // A read shows only the new expiry, so the time of the renewal follows from the lease.
     const LockInspection& found = candidate.found;
-    const SteadyTime deadline = found.at + Milliseconds(found.ttlMs);
-    const Milliseconds lease = std::max<Milliseconds>(hold.lease, Milliseconds(found.ttlMs));
+    const SteadyTime deadline = found.at + Milliseconds(std::min(found.ttlMs, maximumTtlMs));
+    const Milliseconds lease = std::max<Milliseconds>(hold.lease, Milliseconds(std::min(found.ttlMs, maximumTtlMs)));
     const SteadyTime renewedAt = std::min(std::max(deadline - lease, candidate.seen.verifiedAt), found.at);
     RenewalRhythm rhythm = hold.extras->rhythm ? *hold.extras->rhythm : RenewalRhythm();
     const bool isKnownRenewal = hold.extras->rhythm && hold.deadline + threshold::slack >= deadline;

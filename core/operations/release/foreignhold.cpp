@@ -90,7 +90,8 @@ bool hasTakenExpiry(const LockInspection& seen, const ForeignChange& change, Ste
     const SteadyTime earliest = taken - mostEarlier;
     const SteadyTime latest = taken + mostLater;
     const auto fitsTtl = [&](qint64 ttlMs) {
-        return ttlMs >= 0 && askedAt + Milliseconds(ttlMs) <= latest && now + Milliseconds(ttlMs) >= earliest;
+        const Milliseconds ttl(std::min(ttlMs, maximumTtlMs));
+        return ttlMs >= 0 && askedAt + ttl <= latest && now + ttl >= earliest;
     };
     if (!seen.nodes.isEmpty())
         return std::ranges::any_of(seen.nodes,

@@ -124,6 +124,7 @@ void CliStressProgramTest::theReportsDescribeTheLock()
     const CliResult result = stress(u"--uri sandbox: --json --out %1 --junit %2"_s.arg(html, junit), job({}));
     QCOMPARE(result.status, 0);
     QVERIFY(result.err.contains("stay real"));
+    QCOMPARE(result.err.count("Testing job:lock (possible lock "), 1);
 
     const QJsonValue lock = result.json().value(u"locks")[0];
     QCOMPARE(lock[u"key"].toString(), u"job:lock");

@@ -192,7 +192,7 @@ void CliStressVerdictsTest::addSpellings()
 void CliStressVerdictsTest::addPrintedLines()
 {
     addRow("token of letters", "--work=done", "token=$(tr 0-9 g-p <<<$token); acquire; echo done as $token; release",
-        "4 exclusion", "A quorum on other Redis servers");
+        "4 exclusion", "If this key is not meant as a lock");
     addRow("backtracking", "--work=^(a+)+$", "printf %060d! | tr 0 a; echo; sleep 300", "1", "backtracks");
     addRow("slow on long lines", "--work=a*a*a*[bc]", "printf %030000d | tr 0 a; echo; sleep 300", "1", "backtracks");
     addRow("poor lines", "",
@@ -230,7 +230,7 @@ void CliStressVerdictsTest::addExcuses()
         "now=$(date +%s); token=$((now + 600))_$token; r SETNX $key $token;"
         "[[ $reply == :1 ]] || { r GET $key; ((${reply%_*} < now)) || exit; old=$reply; r GETSET $key $token;"
         "[[ $reply == $old ]] || exit; }; r EXPIRE $key 60; echo done; release",
-        "0", "see the remarks");
+        "0", "Remark on export: ");
 
     addRow("a waiter that never takes over", "--duration=2s",
         "token=$(date +%s)_$token; until r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key; sleep 0.1; done;"
@@ -797,7 +797,7 @@ void CliStressVerdictsTest::addOtherKeys()
         "r EXISTS $key; [[ $reply == :0 ]] || exit; r SADD lock:readers $token; r SREM lock:readers $token;" + job, "0",
         "refuses no run");
     row("a remark beside an untested key", "acquire || exit; release; echo done; r SET page 1 NX EX 60", "0",
-        "see the remarks. Not tested: page.");
+        "outside the hold. Not tested: page.");
 }
 
 // Each command checks the token, but the run may work without a valid lease.
@@ -977,6 +977,7 @@ void CliStressVerdictsTest::aQuorumIsNotAccused()
     QVERIFY(database.listen(QHostAddress::LocalHost));
     const CliResult faulty = judge(database.serverPort(), u"release"_s);
     QCOMPARE(verdictOf(faulty), u"4 exclusion");
+    QVERIFY(faulty.out.contains("A quorum on other Redis servers"));
     int connections = 0;
     while (database.waitForNewConnection() && database.nextPendingConnection())
         ++connections;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programchecks.h"
 #include "lab/programs/programevidence.h"
 
 #include <QTest>
@@ -12,6 +13,9 @@ class ProgramEvidenceTest : public QObject {
 private Q_SLOTS:
     void timesAreFoundInValues();
     void aKeyOfThePastPeriodHasNoRival();
+    void aTtlOfCenturiesHasNotExpired();
+    void renewingAnotherLockIsNotWork();
+    void aFixMentionsOnlyWhatApplies();
 };
 
 void ProgramEvidenceTest::timesAreFoundInValues()
@@ -36,6 +40,69 @@ void ProgramEvidenceTest::aKeyOfThePastPeriodHasNoRival()
 
     QVERIFY(!isNamedAfterPeriod("digest:2031-04-06", 1h, now));
     QVERIFY(!isNamedAfterPeriod("order:42", 24h, now));
+}
+
+void ProgramEvidenceTest::aTtlOfCenturiesHasNotExpired()
+{
+    for (const int years : { 100, 300, 500, 1000, 5000 }) {
+        SnapshotKey key;
+        key.ttlMs = key.expiresAtMs = Milliseconds(std::chrono::years(years)).count();
+        const KeySnapshot held { { key }, steadyNow(), steadyNow() };
+        QVERIFY(held.harmIn({ {}, steadyNow(), steadyNow() }) == LockHarm::Deleted);
+        QVERIFY(held.hasTtl(Milliseconds(key.ttlMs), held.requestedAt));
+    }
+}
+
+void ProgramEvidenceTest::renewingAnotherLockIsNotWork()
+{
+    ProgramStepReader reader(QSet<QByteArray> { "SET" });
+    qint64 expiry = 60'000;
+    const auto stateOf = [&expiry](const QByteArray& name, const QByteArray& value) {
+        KeySnapshot state { {}, steadyNow(), steadyNow() };
+        if (!value.isEmpty())
+            state.keys.append(SnapshotKey { 0, name, "string", 60'000, ++expiry, { value }, 0, value });
+        return state;
+    };
+    const auto step = [&](const QByteArray& command, const QByteArray& before, const QByteArray& after) {
+        const QByteArrayList words = command.split(' ');
+        ProgramStep made = reader.read(0, words);
+        made.commands.back()->reply = "+OK";
+        made.before = stateOf(words[1], before);
+        made.after = stateOf(words[1], after);
+        return made;
+    };
+    const auto runOf = [&](const QByteArray& rival, const QByteArray& written) {
+        ProgramTrace run;
+        run.steps += step("SET leader me NX", {}, "me");
+        run.steps += step("SET job me NX", rival, rival.isEmpty() ? QByteArray("me") : rival);
+        if (!written.isEmpty())
+            run.steps += step("SET leader value XX", "me", written);
+        run.exitCode = 0;
+        run.endedAt = steadyNow();
+        return run;
+    };
+    const auto refusalOf = [&](const QByteArray& byHolder, const QByteArray& byRefused) {
+        const ProgramHold hold = ProgramHold::of(runOf({}, byHolder), { 0, "job" });
+        return ProgramRefusal::of(runOf("other", byRefused), hold, hold).value();
+    };
+
+    QVERIFY(!refusalOf("me", "me").repeatsWrites);
+    QVERIFY(refusalOf("me", {}).work.isEmpty());
+    QVERIFY(refusalOf("result", "result").repeatsWrites);
+}
+
+void ProgramEvidenceTest::aFixMentionsOnlyWhatApplies()
+{
+    const auto fixFor = [](const QByteArray& key) {
+        ProgramChecks checks(key, std::nullopt);
+        checks.noteWait({});
+        checks.convict(ProgramCheck::Exclusion, Mistake::IgnoresRefusal);
+        return checks.results().constFirst().fix;
+    };
+
+    QVERIFY(fixFor("export").contains(u"not meant as a lock"));
+    QVERIFY(!fixFor("lock:export").contains(u"not meant as a lock"));
+    QVERIFY(!fixFor("export").contains(u"quorum"));
 }
 
 QTEST_GUILESS_MAIN(ProgramEvidenceTest)

@@ -87,7 +87,7 @@ void ProgramLimitsTest::theWaitForATakeoverIsLimited()
 
     // Without a time in the token, the lab has not shown the waiter that the lock is stale.
     const ProgramReport untimed = reportOf(job(u"ttl-later waits"_s), { .takeover = 100ms }, 2s);
-    QVERIFY2(programHeadline(untimed).contains(u"see the remarks"), qPrintable(programHeadline(untimed)));
+    QVERIFY2(programHeadline(untimed).contains(u"leaves the lock without a TTL"), qPrintable(programHeadline(untimed)));
     QVERIFY(untimed.result() == CheckResult::Passed);
 }
 

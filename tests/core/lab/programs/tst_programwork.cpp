@@ -243,6 +243,14 @@ void ProgramWorkTest::aPassSaysWhatItCovers()
 
     report.locks.append({ .key = "import" });
     QVERIFY(programHeadline(report).contains(u"export, import. Not tested: late_release (export),"));
+
+    add("import", "ttl", CheckResult::Remark);
+    report.checks.last().finding = u"The lock has no TTL"_s;
+    QVERIFY(programHeadline(report).contains(u"import. Remark on import: The lock has no TTL. Not tested:"));
+
+    report.locks.first().waiterDuration = std::chrono::seconds(60);
+    QVERIFY(!programHeadline(report).contains(u"still waiting"));
+    QCOMPARE(programFactLines(report).filter(u"still waiting for export"_s).size(), 1);
 }
 
 void ProgramWorkTest::theReportLeadsToTheNextRun()
