@@ -111,7 +111,8 @@ LockHarm KeySnapshot::harmIn(const KeySnapshot& later) const
 {
     LockHarm harm = LockHarm::Unknown;
     for (const SnapshotKey& key : keys) {
-        const bool mayHaveExpired = key.ttlMs >= 0 && later.receivedAt >= requestedAt + cappedTtl(Milliseconds(key.ttlMs - 1));
+        const bool mayHaveExpired
+            = key.ttlMs >= 0 && later.receivedAt >= requestedAt + cappedTtl(Milliseconds(key.ttlMs - 1));
         const auto isItsTokenKey = [&key](const SnapshotKey& other) { return accompaniesTokenKey(key, other); };
         if (mayHaveExpired || std::ranges::any_of(keys, isItsTokenKey))
             continue;

@@ -268,7 +268,8 @@ Task<QString> KeyExamination::crashBeforeTtl()
     if (!co_await successor.runUpTo([this](const ProgramStep& step) { return step.names(m_key); }))
         co_return missedRunText(successor.trace(), m_context.secrets);
     if (m_hold.ttl() && (!m_plan.isSynchronous || m_exclusion.refusal()->hasWaited))
-        successor.continueUntil(steadyNow() + std::min(timeToProveSkipping(cappedTtl(*m_hold.ttl())), m_context.budget.takeover));
+        successor.continueUntil(
+            steadyNow() + std::min(timeToProveSkipping(cappedTtl(*m_hold.ttl())), m_context.budget.takeover));
     co_await successor.finish([this](const ProgramStep& step) { return step.changes(m_key); });
     judgeCrash(crashed.step(), successor.trace(), isAged);
     co_return QString();

@@ -441,8 +441,8 @@ Task<> KeySchedule::cutOff(ProgramRun& run, SchedulePosition position)
         run.continueUntil(end);
         run.endBy(end);
     } else if (position.role == CommandRole::Renewal) {
-        run.continueUntil(
-            steadyNow() + cappedTtl(Milliseconds(position.step().stateBefore(m_key)->ttlMs)) + timeToFollow(position, m_key));
+        run.continueUntil(steadyNow() + cappedTtl(Milliseconds(position.step().stateBefore(m_key)->ttlMs))
+            + timeToFollow(position, m_key));
     }
 
     while (co_await run.next()) {

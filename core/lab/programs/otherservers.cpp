@@ -127,8 +127,9 @@ void OtherServers::mentionQuorum(ProgramReport& report) const
     for (LockCheck& check : report.checks) {
         if (areSeen() && check.name == "exclusion" && check.result == CheckResult::Failed)
             check.fix += u' '
-                + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
-                                 "case, test the program with only the private server.");
+                + StressText::tr(
+                    "A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
+                    "case, test the program with only the private server.");
     }
 }
 

@@ -122,7 +122,8 @@ void findSkippedWrites(
     const ProgramKeys outerLocks = keysAcquiredIn(hold.earlier, true);
     const ProgramKeys innerLocks = keysAcquiredIn(hold.steps, true);
     const auto counts = [&key = hold.key, &outerLocks](const ProgramStep& step) {
-        return step.names(key) ? isWriteOfLockHolder(step, key) : step.hasWritten() && !onlyRenewsLocks(step, outerLocks);
+        return step.names(key) ? isWriteOfLockHolder(step, key)
+                               : step.hasWritten() && !onlyRenewsLocks(step, outerLocks);
     };
     for (const ProgramSteps writes = usualWritesAmong(itemsWhere(hold.steps, counts), twin);
          const ProgramStep& step : writes) {
@@ -131,7 +132,8 @@ void findSkippedWrites(
         const bool hadTime = trace.hasFinished() || refusal.hasWaited || refusal.hasRetried
             || trace.endedAt - refusal.attempt.sentAt() > needed;
         if (sent.contains(step.shape))
-            refusal.repeatsWrites = refusal.repeatsWrites || (!isOwn && !takesOrFreesLock(step) && !onlyRenewsLocks(step, innerLocks));
+            refusal.repeatsWrites
+                = refusal.repeatsWrites || (!isOwn && !takesOrFreesLock(step) && !onlyRenewsLocks(step, innerLocks));
         else if (hadTime && isOwn)
             refusal.hasSkippedOwnWrite = true;
         else if (hadTime)
@@ -349,7 +351,10 @@ QSet<QString> ProgramTrace::activityBeside(const ProgramKey& key) const
             activity.insert(line.wording());
     }
     for (const ProgramStep& step : steps) {
-        if (step.hasWritten() && !step.names(key) && !takesOrFreesLock(step))
+        // A part of a run may lack the acquisition, so any key counts as a lock here if only its TTL changes.
+        const auto keepsValue = [&step](const ProgramKey& other) { return !step.storesValue(other); };
+        const bool isHeartbeat = step.isConditional && onlyRenewsLocks(step, itemsWhere(step.keys, keepsValue));
+        if (step.hasWritten() && !step.names(key) && !takesOrFreesLock(step) && !isHeartbeat)
             activity.insert(QString::fromLatin1(argumentSkeleton(step.shape)));
     }
     return activity;

@@ -162,7 +162,8 @@ Task<> ProgramTester::test(Trial& trial)
     context.hasEarlyQuorum = m_otherServers.areSeveral() && std::ranges::none_of(examined, precedesWork);
     for (const ProgramKey& key : examined) {
         m_report.stage = StressText::tr("Testing %1 (possible lock %2 of %3)…")
-                             .arg(programKeyText(key.name), QString::number(examined.indexOf(key) + 1), QString::number(examined.size()));
+                             .arg(programKeyText(key.name), QString::number(examined.indexOf(key) + 1),
+                                 QString::number(examined.size()));
         reportProgress();
         co_await examine(context, key);
     }

@@ -4,6 +4,7 @@
 #include "assessment/holdidentity.h"
 #include "base/randomtoken.h"
 #include "families/model/operatortoken.h"
+#include "locks/lockrecord.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 

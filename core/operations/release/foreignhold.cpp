@@ -2,6 +2,7 @@
 #include "operations/release/foreignhold.h"
 
 #include "errors/diagnosis.h"
+#include "locks/lockrecord.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/oldvaluereader.h"
 #include "operations/model/serveridentity.h"
