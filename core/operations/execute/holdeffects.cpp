@@ -4,6 +4,7 @@
 #include "assessment/holdidentity.h"
 #include "base/randomtoken.h"
 #include "families/model/operatortoken.h"
+#include "locks/lockrecord.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 
@@ -39,8 +40,9 @@ bool mayBeOtherClientsHold(const LockInspection& seen, const QByteArray& token, 
     if (!showsHold(seen, token))
         return false;
 
-    const SteadyTime latest = seen.at + Milliseconds(seen.ttlMs) + replicatedDeadlineTolerance;
-    const SteadyTime earliest = seen.at + Milliseconds(seen.ttlMs - seen.ttlErrorMs) - replicatedDeadlineTolerance;
+    const Milliseconds ttl(std::min(seen.ttlMs, maximumTtlMs));
+    const SteadyTime latest = seen.at + ttl + replicatedDeadlineTolerance;
+    const SteadyTime earliest = seen.at + ttl - Milliseconds(seen.ttlErrorMs) - replicatedDeadlineTolerance;
     const bool hasOwnDeadline = seen.ttlMs >= 0 && earliest <= deadline.latest && latest >= deadline.earliest;
     return isTokenOfMany(token, seen.family) || (mayTokenRecur(token) && !hasOwnDeadline);
 }
