@@ -11756,6 +11756,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Opening a link does not start kubectl. Connect through Kubernetes first, then open the link again.</source>
         <translation>打开链接不会启动 kubectl。请先通过 Kubernetes 连接，然后再次打开链接。</translation>
     </message>
+    <message>
+        <source>Lockscope cannot tell yet whether this server is saved as production, so it does not write or enable notifications. Retrying…</source>
+        <translation>Lockscope 尚无法确定此服务器是否已保存为生产环境，因此不会写入或启用通知。正在重试…</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Contention</name>
@@ -28537,10 +28541,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>在多数独立主节点上获取锁（每个主节点指定一个 URI）</translation>
     </message>
     <message>
-        <source>No check failed for %1, but see the remarks.</source>
-        <translation>%1 没有未通过的检查，但请查看备注。</translation>
-    </message>
-    <message>
         <source>The fault %1 was not tested, because the run ended during the pause, before another client could take the lock. Use a longer run or a shorter TTL.</source>
         <translation>故障 %1 未得到测试，因为运行在暂停期间就已结束，其他客户端还来不及获取该锁。请延长运行时间或缩短 TTL。</translation>
     </message>
@@ -29007,6 +29007,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The run still had a lock with a longer TTL, which protects the command only if every holder takes it.</source>
         <translation>该运行当时仍持有一个 TTL 更长的锁，但只有每个持有者都获取那个锁，它才能保护该命令。</translation>
+    </message>
+    <message>
+        <source>Testing %1 (possible lock %2 of %3)…</source>
+        <translation>正在测试 %1（第 %2 个可能的锁，共 %3 个）…</translation>
+    </message>
+    <message>
+        <source>Remark on %1: %2.</source>
+        <translation>关于 %1 的备注：%2。</translation>
     </message>
 </context>
 <context>

@@ -28,6 +28,7 @@ struct LiveWindow {
         const auto factory = [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
             DeploymentOptions options;
             options.specs = choice.masters();
+            options.watch.matches = choice.matches;
             options.auditFile = cli.auditFile();
             return LiveDeployment::create(options).transform(
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
