@@ -47,9 +47,9 @@ if [[ $libraries == yes ]]; then
     exec tests/libraries/run.sh "build/$preset/app/cli/lockscope-cli" "${options[@]:1}"
 fi
 
-# With more jobs, tests exceed their time limits on two slow cores. An option -j given to test.sh comes later and wins.
-tests=(ctest --preset "$preset" --parallel 8)
-if [[ $all == yes ]]; then tests+=(--label-exclude sample); else tests+=(--label-exclude slow); fi
+# With more jobs, the slow tests exceed their time limits on two slow cores. An option -j given to test.sh comes later and wins.
+tests=(ctest --preset "$preset")
+if [[ $all == yes ]]; then tests+=(--parallel 8 --label-exclude sample); else tests+=(--parallel 12 --label-exclude slow); fi
 
 if [[ $named == yes ]]; then
     # ctest knows a new test file only after the build files have been brought up to date.

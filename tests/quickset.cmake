@@ -180,7 +180,7 @@ lockscope_quick_set(tst_scenarios EXCEPT theTracedHoldsBalance:... moreObservati
     aNameLosesNoFinding:... aRecorderLosesNoFinding:... everyViewHasTheSameProblems:... onlyEvidenceEndsAProblem:...)
 lockscope_quick_set(tst_slotmoves EXCEPT locksThatMoveToAScannedMasterAreListed:...)
 lockscope_quick_set(tst_stressrun EXCEPT aRunWaitsForItsFaults:... faultsOfTheNetworkAreUndone aStallShowsInTheTail
-    renewalKeepsALongSection)
+    renewalKeepsALongSection soundStrategiesStayClean:... brokenStrategiesAreCaught:...)
 lockscope_quick_set(tst_structurelocks EXCEPT unnamedStructuresAreReadOnceTheyExpire)
 lockscope_quick_set(tst_subscriberroom EXCEPT staysSubscribedToAFullCache pollsWhereOnlyLocksAreEvictable:... followsTheRateOfChanges)
 lockscope_quick_set(tst_topologymap EXCEPT aDistantClusterIsReached)
@@ -191,7 +191,8 @@ lockscope_quick_set(tst_tracetopologies EXCEPT clusterOverTls)
 lockscope_quick_set(tst_watchengine EXCEPT batchedReadsSeeEveryHolder:...)
 lockscope_quick_set(tst_watchload EXCEPT atRestItIsLeftInPeace:... whatMayBeALockStaysCounted)
 lockscope_quick_set(tst_watchsync EXCEPT everyChangeHasArrived:...)
-lockscope_quick_set(tst_writefaults EXCEPT replacedMaster:... aLostAcquisitionAndAFailover:... anEndlessFailoverLeavesNoLock lostReply
+lockscope_quick_set(tst_writefaults EXCEPT replacedMaster:... aLostAcquisitionAndAFailover anEndlessFailoverLeavesNoLock lostReply
+    aLaggingSentinelKnowsTheFormerMaster aUselessSentinelFailsNoWrite aCleanupOutlastsAnOutage:... aRedlockUndoSparesOtherMasters:...
     aFailoverAndALostSentinel twoClosedConnections anErrorOfTheSavingRead:... aLateForeignHoldNeverEndsUnaudited:...
     onlyARejectedScriptIsReplaced:... aSharedTokenInDoubtIsNotReleased)
 
@@ -270,7 +271,7 @@ lockscope_quick_set(tst_timelinepage EXCEPT whatHappenedSinceTheLastVisitIsMarke
     aLaterProblemEndsTheMessageButNotTheResult)
 lockscope_quick_set(tst_tracedproblems ONLY)
 lockscope_quick_set(tst_tracepanel EXCEPT showsResultsWhileTheTokenHolds aDiagnosisMovesNoButtonOfThePage
-    hidesResultsInPresentationModeAndHistory drawsTheSandboxDeadlock)
+    hidesResultsInPresentationModeAndHistory drawsTheSandboxDeadlock theDemoHasASlowWorker)
 lockscope_quick_set(tst_windowcard EXCEPT aTracedProblemShowsItsSteps noLabelIsCut:...)
 lockscope_quick_set(tst_windowfacts EXCEPT everyScreenHasTheLineThatTheCliPrints aRefusedTraceIsNotAdvisedAgain)
 lockscope_quick_set(tst_windowwording EXCEPT noTextAdvisesAnOption)

@@ -29,7 +29,7 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
     for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Holder, 14), std::pair(Token, 42),
-             std::pair(Remaining, 13), std::pair(Waiting, 8), std::pair(State, 26) })
+             std::pair(Remaining, 13), std::pair(Waiting, 8), std::pair(State, 38) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
     setColumnHidden(Database, !review.at(0).namesDatabase);
 

@@ -309,6 +309,8 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
     QVERIFY(gates.contains(QStringLiteral("core/deployment/livedeployment.cpp")));
     // Who lets a lease of our own pass: the desk, for what it has been granted.
     QCOMPARE(keepers, QStringList { QStringLiteral("core/operations/operationservice.cpp") });
+    // A deployment lifts only the closure that it has added itself; a production gate still needs arming.
+    QVERIFY(openers.removeOne(QStringLiteral("core/deployment/livedeployment.cpp")));
     // Who opens a gate: the desk, after the audit log has the reason, through the facade that CLI and window call.
     for (const QString& name : std::as_const(openers))
         QVERIFY2(
