@@ -548,7 +548,7 @@ void ScriptsTest::onlyThePlainCommandOmitsSlowTests()
 {
     const StubSystem system("installed-debian");
     for (const char* line : { "test.sh", "test.sh -E name" })
-        QVERIFY2(system.run(line).calls.contains("--parallel 8 --label-exclude slow"), line);
+        QVERIFY2(system.run(line).calls.contains("--parallel 12 --label-exclude slow"), line);
 
     for (const char* line : { "test.sh --all", "test.sh -R name", "test.sh -L seeded" }) {
         const QByteArray calls = system.run(line).calls;
