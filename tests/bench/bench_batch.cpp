@@ -21,7 +21,6 @@
 #include "ui/timelinerows.h"
 
 #include <QApplication>
-#include <QPointer>
 #include <QTableView>
 #include <QTreeWidget>
 
@@ -91,11 +90,18 @@ ForceReleaseDialog* previewAll(LiveWindow& live)
     return dialog && runUntil([dialog] { return dialog->review().allLooked(); }) ? dialog : nullptr;
 }
 
-/// Of all threads, while nobody answers the dialog.
-double percentOfCoreOfOpenDialog(LiveWindow& live)
+void setBatchLocks(LiveWindow& live, int count)
 {
-    ForceReleaseDialog* dialog = previewAll(live);
-    if (!dialog)
+    for (int i = 0; i < count; ++i)
+        live.cli.ask({ "SET", "lock:render:" + QByteArray::number(i), processToken("render-3:4121", i), "EX", "3600" });
+}
+
+/// Of all threads, while nobody answers the dialog.
+double percentOfCoreOfOpenDialog()
+{
+    LiveWindow live(cliPath());
+    setBatchLocks(live, manyRows);
+    if (!runUntil([&] { return live.window->model()->liveRowCount() == manyRows; }) || !previewAll(live))
         return bench::notMeasured;
 
     const auto percentDuring = [](std::chrono::seconds period) {
@@ -106,11 +112,7 @@ double percentOfCoreOfOpenDialog(LiveWindow& live)
         return 100.0 * double(std::clock() - before) / CLOCKS_PER_SEC / double(period.count());
     };
     percentDuring(std::chrono::seconds(5)); // the search for counters ends
-    const double percent = percentDuring(std::chrono::seconds(15));
-
-    const QPointer<ForceReleaseDialog> closing = dialog;
-    dialog->close();
-    return runUntil([&closing] { return !closing; }) ? percent : bench::notMeasured;
+    return percentDuring(std::chrono::seconds(15));
 }
 
 bool releaseAll(LiveWindow& live, int count)
@@ -196,8 +198,7 @@ Cost costOfBatchIncident(LiveWindow& live, int count, qint64 startedMs)
 double measureBatch(int count, bool& isMet)
 {
     LiveWindow live(cliPath());
-    for (int i = 0; i < count; ++i)
-        live.cli.ask({ "SET", "lock:render:" + QByteArray::number(i), processToken("render-3:4121", i), "EX", "3600" });
+    setBatchLocks(live, count);
     TcpProxy link(live.cli.server().socketPath());
     const int roundTripMs = qEnvironmentVariableIntValue("LOCKSCOPE_BENCH_RTT_MS");
     if (roundTripMs > 0) {
@@ -206,9 +207,6 @@ double measureBatch(int count, bool& isMet)
     }
     if (!runUntil([&] { return live.window->model()->liveRowCount() == count; }))
         return bench::notMeasured;
-
-    if (count == manyRows)
-        isMet &= bench::report("open dialog", {}, { { "percent of a core", percentOfCoreOfOpenDialog(live), 5 } });
 
     const qint64 startedMs = QDateTime::currentMSecsSinceEpoch();
     const Cost release = costOf([&] { return releaseAll(live, count); });
@@ -295,7 +293,7 @@ int main(int argc, char** argv)
         qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
 
-    bool isMet = true;
+    bool isMet = bench::report("open dialog", {}, { { "percent of a core", percentOfCoreOfOpenDialog(), 5 } });
     const double few = measureBatch(manyRows / 10, isMet);
     const double many = measureBatch(manyRows, isMet);
     isMet &= bench::report("batch scaling", {}, { { "time for ten times the locks", many / few, 12 } });
