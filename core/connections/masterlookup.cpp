@@ -289,9 +289,8 @@ void ProductionSearch::askWhetherSentinel(SavedConnection& saved)
         ask(link, { "ROLE" }, [this, &link, &saved](const Result<ReplyView>& role) {
             if (!role || role->size() != 2 || role->at(0).toByteArray() != "sentinel")
                 return;
-            const ReplyView names = role->at(1);
-            for (qsizetype i = 0; i < qsizetype(names.size()); ++i)
-                askForMaster(link, names.at(i).toByteArray(), saved);
+            for (const ReplyView name : role->at(1))
+                askForMaster(link, name.toByteArray(), saved);
         });
     });
 }
