@@ -28,6 +28,7 @@ public:
     /// Only a process can be paused or killed. A built-in strategy is stopped by its proxy alone.
     virtual void setPaused(bool /*isPaused*/) { }
     virtual void kill() { }
+    [[nodiscard]] virtual bool isBuiltIn() const { return false; }
 
     /// `observer` is called after any reply, failure or traffic, and must not call back into the client.
     void observe(std::function<void()> observer) { m_observer = std::move(observer); }

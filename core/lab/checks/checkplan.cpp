@@ -72,6 +72,10 @@ private:
     const StrategyFacts& m_facts;
     const LockProfile& m_profile;
     const TrialOutcome& m_survey;
+    /// For a schedule in which B takes over from A. The lab ends A's lease, so the machine's speed does not matter.
+    const QList<Ttl> m_ended = m_profile.expiresWithKeys ? m_long : m_short;
+    /// The same if an adapter's watchdog or its own clock has to see the lease end. Then only B's lease is long.
+    const QList<Ttl> m_elapsed = m_profile.isBuiltIn ? m_ended : QList<Ttl> { Ttl::Short, m_ended.last() };
     std::vector<PlannedCheck> m_checks;
 };
 
@@ -138,7 +142,7 @@ void CheckPlanner::addLease()
     check("ttl", StressText::tr("The lock has the requested lifetime"), {});
     if (!m_checks.back().outcome && m_profile.hasLongFixedTtl())
         m_checks.back().outcome = TrialOutcome(); // the survey has measured it
-    trial(m_short, schedules::lifetime);
+    trial(m_profile.isBuiltIn ? m_ended : m_short, schedules::lifetime);
 
     check("renewal", StressText::tr("A renewal extends the lock"), { "ttl" });
     skipWithoutRenewal();
@@ -149,17 +153,17 @@ void CheckPlanner::addLease()
 void CheckPlanner::addOwnership()
 {
     check("late_release", StressText::tr("A former holder cannot release the lock"), { "ttl" });
-    trial(m_short, schedules::formerHolder, LockPhase::Release);
+    trial(m_elapsed, schedules::formerHolder, LockPhase::Release);
 
     check("late_renewal", StressText::tr("A former holder cannot renew the lock"), { "ttl", "renewal" });
     if (!m_profile.canRenew()) // only a watchdog could renew the lock
         skipWithLongFixedTtl();
-    trial(m_short, schedules::formerHolder, LockPhase::Renew);
+    trial(m_elapsed, schedules::formerHolder, LockPhase::Renew);
 
     check("lost_lock", StressText::tr("A lost lock stays lost"), { "ttl", "renewal", "late_renewal" });
     if (!m_profile.canRenew()) // only a watchdog could renew the lock
         skipWithLongFixedTtl();
-    trial(m_short, schedules::lostLock);
+    trial(m_elapsed, schedules::lostLock);
 
     check("refused_attempt", StressText::tr("A refused attempt changes nothing"), {});
     trial(m_long, schedules::nonHolder, LockPhase::Acquire);
@@ -183,7 +187,7 @@ void CheckPlanner::addInterruptions()
     check("interrupted_acquire", StressText::tr("An acquisition can be interrupted at any point"),
         { "ttl", "refused_attempt" });
     for (const StopPoint point : points(m_profile.acquireCommands))
-        trial(m_short, schedules::interruptedAcquisition, point);
+        trial(m_elapsed, schedules::interruptedAcquisition, point);
     const bool keyOutlivesLease = !m_profile.hasRequestedTtl && !m_profile.fixedTtl;
     for (int command = 1; keyOutlivesLease && command < m_profile.acquireCommands + takeoverCommands; ++command)
         trial({ Ttl::Short, Ttl::Short, Ttl::Short }, schedules::interruptedTakeover, command);
@@ -192,12 +196,12 @@ void CheckPlanner::addInterruptions()
         { "ttl", "renewal", "late_renewal" });
     skipWithoutRenewal();
     for (const StopPoint point : points(renewCommands()))
-        trial(m_short, schedules::interruptedHolder, LockPhase::Renew, point);
+        trial(m_ended, schedules::interruptedHolder, LockPhase::Renew, point);
 
     check(
         "interrupted_release", StressText::tr("A release can be interrupted at any point"), { "ttl", "late_release" });
     for (const StopPoint point : points(m_profile.releaseCommands))
-        trial(m_short, schedules::interruptedHolder, LockPhase::Release, point);
+        trial(m_ended, schedules::interruptedHolder, LockPhase::Release, point);
 }
 
 void CheckPlanner::addErrors()

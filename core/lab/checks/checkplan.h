@@ -9,7 +9,7 @@ namespace lockscope {
 /// One schedule of a check, and the clients that it needs.
 struct PlannedTrial {
     enum class Ttl : quint8 {
-        Long, ///< no lock expires
+        Long, ///< the lock expires only if the schedule ends its lease on the server
         Short,
     };
     Trial::Script script;

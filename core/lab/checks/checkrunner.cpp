@@ -18,7 +18,8 @@ bool isFailingOutcome(const std::optional<TrialOutcome>& outcome)
     return outcome && outcome->kind == TrialOutcome::Kind::Wrong && !onlyDelays(outcome->mistake);
 }
 
-/// The first failure, or else a remark, a reason for not testing, or a pass. Empty while a trial could change that.
+/// The first failure, or else an undecided trial, a remark, a reason for not testing, or a pass. Empty while a trial
+/// could change that.
 std::optional<TrialOutcome> decisiveOutcome(const std::vector<std::optional<TrialOutcome>>& outcomes)
 {
     TrialOutcome decisive;
@@ -26,7 +27,8 @@ std::optional<TrialOutcome> decisiveOutcome(const std::vector<std::optional<Tria
         if (!outcome || isFailingOutcome(outcome))
             return outcome;
         const bool isFirstRemark = outcome->kind == TrialOutcome::Kind::Wrong && decisive.kind != outcome->kind;
-        if (isFirstRemark || decisive.kind == TrialOutcome::Kind::Passed)
+        const bool isWorse = outcome->isUndecided || isFirstRemark || decisive.kind == TrialOutcome::Kind::Passed;
+        if (isWorse && !decisive.isUndecided)
             decisive = *outcome;
     }
     return decisive;
@@ -37,6 +39,7 @@ void describeOutcome(LockCheck& check, const TrialOutcome& outcome)
     if (outcome.kind != TrialOutcome::Kind::Wrong) {
         check.result = outcome.kind == TrialOutcome::Kind::Passed ? CheckResult::Passed : CheckResult::NotTested;
         check.cause = outcome.text;
+        check.isUndecided = outcome.isUndecided;
         return;
     }
 
@@ -172,21 +175,32 @@ std::optional<LockCheck> CheckRunner::resultOf(const Entry& entry) const
     check.title = entry.plan.title;
     check.elapsedMs = entry.elapsed.count();
 
+    const auto awaits = [&check](const Entry& other) {
+        check.cause = StressText::tr("The check '%1' has to pass first.").arg(QString::fromLatin1(other.plan.name));
+        check.isUndecided = other.result->isUndecided;
+        return check;
+    };
+
+    const Entry* undecided = nullptr;
     // Waiting for each prerequisite in turn makes the reason the same on every run.
     for (const Entry& other : m_entries) {
         if (!entry.plan.prerequisites.contains(other.plan.name))
             continue;
         if (!other.result)
             return std::nullopt;
-        if (other.result->result == CheckResult::Failed) {
-            check.cause = StressText::tr("The check '%1' has to pass first.").arg(QString::fromLatin1(other.plan.name));
-            return check;
-        }
+        if (other.result->result == CheckResult::Failed)
+            return awaits(other);
+        if (!undecided && other.result->isUndecided)
+            undecided = &other;
     }
 
     const std::optional<TrialOutcome> outcome = decisiveOutcome(entry.outcomes);
     if (!outcome)
         return std::nullopt;
+
+    // The cause of a failure follows from the pass of each prerequisite.
+    if (undecided && isFailingOutcome(outcome))
+        return awaits(*undecided);
     describeOutcome(check, *outcome);
     return check;
 }

@@ -322,7 +322,7 @@ Task<> lostLock(Trial& trial)
         co_await trial.undecided();
 
     co_await requireLeaseSince(trial, commandsBefore);
-    if (!hasWatchdog)
+    if (!hasWatchdog && !trial.profile().isBuiltIn)
         co_await requireRunningHolder(trial);
 }
 

@@ -41,6 +41,8 @@ struct LockProfile {
     std::optional<Milliseconds> fixedTtl; ///< the lock ignores the request, but has the TTL of the run
     std::optional<QString> refusalError; ///< the adapter reports a held lock as this error
     bool keepsKeysApart = false; ///< different keys are different locks
+    bool isBuiltIn = false; ///< a strategy, which has no watchdog and no clock of its own for the lease
+    bool expiresWithKeys = false; ///< only the TTLs of its keys end a lease, so deleting them does the same
     int acquireCommands = 0;
     int releaseCommands = 0;
     std::optional<Renewal> renewal; ///< empty if it was not tried, or the adapter failed

@@ -20,20 +20,15 @@ constexpr Milliseconds shortenedLease { 1000 };
 
 QString noFreeLockText() { return StressText::tr("A client could not acquire a free lock to begin this check."); }
 
-/// Looks for a time of day, or a Unix time in any unit.
-bool mayStoreDeadline(const KeySnapshot& snapshot)
+/// Whether A's lease is too long to wait for.
+bool endsLeaseByCommand(const Trial& trial)
 {
-    static const QRegularExpression time(
-        QStringLiteral(R"(\d:\d\d:\d\d|(?<![[:xdigit:]])[12](\.\d+e\+|\d{9}(\d{3}){0,3}(?![[:xdigit:]])))"));
-    QByteArrayList values;
-    for (const SnapshotKey& key : snapshot.keys)
-        values << key.parts << key.numbers;
-    return QString::fromLatin1(values.join(' ')).contains(time);
+    return trial.profile().hasLongFixedTtl() || trial.client(A).ttl() == trial.profile().requestedTtl;
 }
 
 Task<Tenure> endLeaseAndTakeOver(Trial& trial, Actor actor)
 {
-    co_await trial.sleep(shortenedLease + distinctMoment);
+    co_await trial.sleep(awaitedTtl(trial, A) + distinctMoment);
     trial.noteWait(StressText::tr("The lab ends the lease on the server, as if the TTL had elapsed."));
 
     Tenure tenure;
@@ -48,12 +43,22 @@ Task<Tenure> endLeaseAndTakeOver(Trial& trial, Actor actor)
 
     // No clock has advanced, so a lock that expires by its value is right to refuse.
     const KeySnapshot left = co_await trial.readKeys();
-    if (mayStoreDeadline(left))
+    if (!trial.profile().expiresWithKeys && mayStoreDeadline(left))
         co_await trial.notTested(StressText::tr("The lock has a fixed TTL, which is too long to wait for."));
     co_return tenure;
 }
 
 } // namespace
+
+bool mayStoreDeadline(const KeySnapshot& snapshot)
+{
+    static const QRegularExpression time(
+        QStringLiteral(R"(\d:\d\d:\d\d|(?<![[:xdigit:]])[12](\.\d+e\+|\d{9}(\d{3}){0,3}(?![[:xdigit:]])))"));
+    QByteArrayList values;
+    for (const SnapshotKey& key : snapshot.keys)
+        values << key.parts << key.numbers;
+    return QString::fromLatin1(values.join(' ')).contains(time);
+}
 
 Task<> warmUp(Trial& trial)
 {
@@ -116,15 +121,17 @@ Task<Tenure> hold(Trial& trial, Actor actor)
 
 Milliseconds awaitedTtl(const Trial& trial, Actor actor)
 {
-    return trial.profile().hasLongFixedTtl() ? shortenedLease : trial.ttl(actor);
+    if (trial.profile().hasLongFixedTtl())
+        return shortenedLease;
+    return endsLeaseByCommand(trial) ? Milliseconds(0) : trial.ttl(actor);
 }
 
 Task<Tenure> tryToTakeOver(Trial& trial, Actor actor)
 {
-    if (trial.profile().hasLongFixedTtl())
+    if (endsLeaseByCommand(trial))
         co_return co_await endLeaseAndTakeOver(trial, actor);
 
-    const Milliseconds ttl = trial.ttl(actor);
+    const Milliseconds ttl = trial.ttl(A);
     const SteadyTime deadline = steadyNow() + ttlsBeforeGivingUp * ttl;
 
     // Nobody tries before the expiry, because a wrong attempt might extend the lock.

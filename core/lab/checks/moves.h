@@ -17,6 +17,9 @@ struct Tenure {
     std::optional<SteadyTime> lastRefusalAt; ///< takeOver(): when the last refused attempt was sent
 };
 
+/// Looks for a time of day, or a Unix time in any unit.
+[[nodiscard]] bool mayStoreDeadline(const KeySnapshot& snapshot);
+
 /// Makes every actor acquire and release a lock once, so that connections and scripts are in place.
 Task<> warmUp(Trial& trial);
 Task<LockCallPtr> acquireFree(Trial& trial, Actor actor);
@@ -26,7 +29,7 @@ Task<Tenure> tryToHold(Trial& trial, Actor actor);
 Task<Tenure> hold(Trial& trial, Actor actor);
 /// The real time that a schedule spends on one TTL of the actor.
 [[nodiscard]] Milliseconds awaitedTtl(const Trial& trial, Actor actor);
-/// Waits until the lock of a stopped holder has expired, or ends a long, fixed lease on the server. Gives up after four
+/// Waits until the lock of A, which is stopped, has expired, or ends a long lease on the server. Gives up after four
 /// TTLs.
 Task<Tenure> tryToTakeOver(Trial& trial, Actor actor);
 Task<Tenure> takeOver(Trial& trial, Actor actor);

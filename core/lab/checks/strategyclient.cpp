@@ -141,6 +141,7 @@ public:
         }
         session->perform(request.phase, std::move(handler));
     }
+    [[nodiscard]] bool isBuiltIn() const override { return true; }
 
 private:
     void launch(const AdapterSetup& setup) override;

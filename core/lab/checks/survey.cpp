@@ -56,6 +56,8 @@ void noteKeysInProfile(LockProfile& profile, const KeySnapshot& keys, const Lock
     profile.hasRequestedTtl = keys.hasTtl(profile.requestedTtl, grant.sentAt);
     if (!profile.hasRequestedTtl && keys.hasTtl(runTtl, grant.sentAt))
         profile.fixedTtl = runTtl;
+    const bool mayExpireByValue = !profile.isBuiltIn && (keys.hasKeyWithoutTtl() || mayStoreDeadline(keys));
+    profile.expiresWithKeys = profile.hasRequestedTtl && !mayExpireByValue;
 
     // Rounding hides the time that has passed since the key was written.
     profile.measuredTtl = keys.longestTtl();
@@ -126,6 +128,7 @@ Task<> survey(Trial& trial, LockProfile& profile, Milliseconds runTtl)
     profile = LockProfile();
     profile.name = displayText(trial.client(A).greeting()->name, 80);
     profile.features = trial.client(A).greeting()->features;
+    profile.isBuiltIn = trial.client(A).isBuiltIn();
 
     profile.stage = LockProfile::Stage::Acquire;
     const LockCallPtr grant = co_await surveyAcquisition(trial, profile);

@@ -333,6 +333,7 @@ Trial::End Trial::endForSandbox(const Error& error)
     outcome.kind = TrialOutcome::Kind::NotTested;
     outcome.text = StressText::tr("The sandbox failed: %1").arg(error.detail);
     outcome.failure = error;
+    outcome.isUndecided = true;
     return end(outcome);
 }
 

@@ -29,6 +29,7 @@ struct TrialOutcome {
     QString text; ///< Wrong: the mistake's detail; Undecided and NotTested: the reason
     QList<CheckStep> steps; ///< Wrong
     std::optional<Error> failure; ///< NotTested: a client or server failed
+    bool isUndecided = false; ///< NotTested: see LockCheck::isUndecided
 };
 
 /// One request to a client.

@@ -139,6 +139,7 @@ std::optional<TrialOutcome> TrialQueue::conclude(Job& job, TrialOutcome outcome)
     if (canRepeat)
         return std::nullopt;
     outcome.kind = Kind::NotTested;
+    outcome.isUndecided = true;
     return outcome;
 }
 

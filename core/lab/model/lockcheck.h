@@ -53,6 +53,7 @@ struct LockCheck {
     qint64 elapsedMs = 0;
     QByteArray key {}; ///< the lock, if a program was tested
     QString finding {}; ///< Remark: what was found, without a final period; the heading in place of `title`
+    bool isUndecided = false; ///< NotTested: the check applies to this lock, so the lock cannot pass without it
 };
 
 [[nodiscard]] int countChecks(const QList<LockCheck>& checks, CheckResult result);

@@ -109,12 +109,12 @@ StressVerdict StressReport::verdict() const
 
 const LockCheck* StressReport::missingCheck() const
 {
-    if (!config.usesAdapter() || violationCount() > 0 || countChecks(checks, CheckResult::Failed) > 0)
+    if (violationCount() > 0 || countChecks(checks, CheckResult::Failed) > 0)
         return nullptr;
 
     return findWhere(checks, [](const LockCheck& check) {
         const bool isEssential = check.name == "exclusion" || check.name == "ttl" || check.name == "late_release";
-        return isEssential && check.result == CheckResult::NotTested;
+        return (isEssential || check.isUndecided) && check.result == CheckResult::NotTested;
     });
 }
 

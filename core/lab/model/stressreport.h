@@ -278,8 +278,8 @@ struct StressReport {
         return oracle.violations() + (linearizability.kind == LinearizabilityVerdict::Kind::Violated ? 1 : 0);
     }
     [[nodiscard]] StressVerdict verdict() const;
-    /// The first check that an adapter needs for a pass, and that was not tested. Null if there is none, or if the lock
-    /// has failed anyway.
+    /// The first check that every pass needs and that was not tested, or that applies and was not decided. Null if
+    /// there is none, or if the lock has failed anyway.
     [[nodiscard]] const LockCheck* missingCheck() const;
     /// A translated sentence about the stalled keys.
     [[nodiscard]] QString stallText() const;

@@ -74,7 +74,7 @@ void StrategyChecksTest::aCounterexampleIsTheSameOnEveryRun()
     QCOMPARE(stepsText(*failed),
         QStringLiteral("A acquires the lock. SET key <token> NX PX <ttl_ms> → OK\n"
                        "A begins its 'release' operation, and pauses before it gets a reply. GET key\n"
-                       "The TTL elapses.\n"
+                       "The lab ends the lease on the server, as if the TTL had elapsed.\n"
                        "B acquires the lock. SET key <token> NX PX <ttl_ms> → OK\n"
                        "A resumes.\n"
                        "A releases the lock, and reports success. DEL key → 1\n"

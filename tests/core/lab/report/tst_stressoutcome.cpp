@@ -21,6 +21,7 @@ private Q_SLOTS:
     void exitCodes();
     void aComparisonRunsTheChecksOnceAndCountsThem();
     void aFailedCheckIsTheHeadline();
+    void anUndecidedCheckIsNoPass();
     void holdsThatWereCutShortAreNoPass();
     void aViolatedRunNamesItsFaultsAndOmitsZeros();
     void anUntestedFaultComesFirst();
@@ -167,6 +168,17 @@ void StressOutcomeTest::aFailedCheckIsTheHeadline()
     QCOMPARE(stressHeadline(failed), QString(u"The lock failed 1 of the 2 checks. "_s + failed.checks.last().cause));
     QCOMPARE(failed.verdict(), StressVerdict::Held);
     QVERIFY(!loadSentence(failed).contains(u"passed"));
+}
+
+void StressOutcomeTest::anUndecidedCheckIsNoPass()
+{
+    StressReport report = reportWith({ "passed", "untested" });
+    QCOMPARE(stressExitCode(StressOutcome::of(report), {}), 0);
+
+    report.checks.last().isUndecided = true;
+    QCOMPARE(stressExitCode(StressOutcome::of(report), {}), 1);
+    QCOMPARE(stressExitCode(StressOutcome::of(report), { .isOwnExperiment = true }), 0);
+    QVERIFY(stressHeadline(report).contains(u"'untested' could not run"));
 }
 
 void StressOutcomeTest::holdsThatWereCutShortAreNoPass()
