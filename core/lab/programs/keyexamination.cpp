@@ -26,8 +26,12 @@ ProgramPlan KeyExamination::planRuns(
     plan.attempt = hold.attemptShape();
     plan.usualShapes = hold.shapesOfRun;
     plan.needed = timeToProveSkipping(active) + placementTime;
+    plan.activeTime = active;
+    plan.routine = HolderRoutine::of(context.first, context.second, hold.key, work);
+    plan.routine.attempt = plan.attempt;
     plan.exitsUnaided = hold.hasExited;
-    plan.isSynchronous = work.precedesAnswer() && precedesAnswer(context.first) && precedesAnswer(context.second);
+    plan.isSynchronous = !plan.routine.takesQueuedJob && work.precedesAnswer() && precedesAnswer(context.first)
+        && precedesAnswer(context.second);
     return plan;
 }
 
@@ -162,7 +166,7 @@ bool KeyExamination::writesBackAfterRelease() const
 
 bool KeyExamination::showsProtectedWork() const
 {
-    return m_exclusion.isLock()
+    return m_exclusion.isLock() && !m_exclusion.rival().isSilent()
         && (m_exclusion.refusal()->hasSkippedWork()
             || omitsHolderLine(m_context.first, m_context.second, m_key, m_exclusion.rival().lines));
 }
@@ -351,27 +355,18 @@ Task<> KeyExamination::checkOutages(bool isConfirmation)
         if (outcomes.isEmpty())
             continue;
         if (!outage.isRequired)
-            judgeOutageOfHolder(outcomes.first());
+            judgeOutageOfTakeover(outcomes.first());
         else if (judgeOutage(outcomes.first()))
             break;
     }
 }
 
-// For a takeover or a renewal. A holder may go on with its work until its lease ends.
-void KeyExamination::judgeOutageOfHolder(const ScheduleOutcome& outcome)
+void KeyExamination::judgeOutageOfTakeover(const ScheduleOutcome& outcome)
 {
-    const SteadyTime failedAt = outcome.failed.sentAt();
-    if (outcome.position.role == CommandRole::Attempt) {
-        if (const WorkSighting work = m_work.after(outcome.trace, failedAt); work.lacksExcuse())
-            m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
-        return;
-    }
-
-    const SteadyTime expiry = failedAt + cappedTtl(Milliseconds(outcome.position.step().stateBefore(m_key)->ttlMs));
-    if (m_work.appearsIn(outcome.trace, expiry))
-        m_checks.remark(ProgramCheck::LateRenewal, StressText::tr("The work continues after a failed renewal"),
-            StressText::tr("A run whose renewals failed with errors went on with its work after the lock had expired."),
-            StressText::tr("Note the time of each successful renewal, and stop the work before that lease ends."));
+    if (const WorkSighting work = m_work.after(outcome.trace, outcome.failed.sentAt()); work.lacksExcuse())
+        m_exclusion.noteUnprovenWork(ProgramCheck::AcquireError, work);
+    else
+        m_exclusion.noteSilence(ProgramCheck::AcquireError, outcome.trace);
 }
 
 bool KeyExamination::judgeOutage(const ScheduleOutcome& outcome)
@@ -392,10 +387,12 @@ bool KeyExamination::judgeOutage(const ScheduleOutcome& outcome)
         = m_exclusion.stopsWork() ? lines.unlessOwed(lines.after(outage, attempt.sentAt()), run) : WorkSighting();
     const bool isPrinted = printed.kind == WorkSighting::Kind::Done;
     if (work.isEmpty() && !isPrinted) {
-        if (printed.kind == WorkSighting::Kind::Absent)
-            m_checks.pass(check);
-        else
+        // A client without a timeout still awaits its reply, which shows nothing.
+        const bool mayAwaitReply = outcome.position.outage == StepProxy::Failure::NoReply && !run.hasFinished();
+        if (printed.kind != WorkSighting::Kind::Absent)
             m_exclusion.noteUnprovenWork(check, printed);
+        if (!m_exclusion.noteSilence(check, run) && printed.kind == WorkSighting::Kind::Absent && !mayAwaitReply)
+            m_checks.pass(check);
         return false;
     }
 

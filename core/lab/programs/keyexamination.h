@@ -49,7 +49,7 @@ private:
     Task<> checkOutages(bool isConfirmation);
     /// Returns whether the program worked without its lock.
     bool judgeOutage(const ScheduleOutcome& outcome);
-    void judgeOutageOfHolder(const ScheduleOutcome& outcome);
+    void judgeOutageOfTakeover(const ScheduleOutcome& outcome);
 
     KeyExclusion m_exclusion { *this };
     KeySchedule m_schedule { *this, m_exclusion };

@@ -38,6 +38,7 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
         if (!isPlaced && rival.step().shape == m_hold.attemptShape()) {
             const Milliseconds lease = m_work.isKnown() ? lastingLease : std::chrono::seconds(0);
             co_await m_otherHolder.place(OtherHolder::Meeting::FirstAttempt, lease);
+            rival.watch().awaitSkipping(steadyNow(), timeToProveSkipping(m_plan.activeTime));
             isPlaced = true;
         }
 
@@ -77,6 +78,8 @@ Task<> KeyExclusion::checkExclusion()
 
     if (!m_refusal || m_refusal->isData || !m_work.isKnown()) {
         judgeExclusionByWrites();
+        if (m_isLock)
+            noteSilence(ProgramCheck::Exclusion, m_rival);
         co_return;
     }
 
@@ -109,14 +112,20 @@ Task<> KeyExclusion::checkExclusion()
     }
 
     // A marker, or the lock of another job, rightly lets the work go on.
-    const bool printsLikeWork = std::ranges::any_of(m_rival.lines, &ProgramLine::matchesWork);
-    const bool repeatsWrites = m_refusal->repeatsWrites && !m_refusal->hasTakenOver
-        && (printsLikeWork || !m_refusal->hasSkippedWork() || resetsDataOfHolder());
-    if ((!isAbsent || repeatsWrites) && m_isLock && m_work.belongsToKey()
+    if ((!isAbsent || repeatsWritesOfHolder()) && m_isLock && m_work.belongsToKey()
         && (m_hold.isReleased() || hasLockName(m_key)))
         noteRepeatedWork();
+    if (m_isLock && !sighting.lacksExcuse())
+        noteSilence(ProgramCheck::Exclusion, m_rival);
     if (m_stopsWork)
         co_await checkWakeUp();
+}
+
+bool KeyExclusion::repeatsWritesOfHolder() const
+{
+    const bool printsLikeWork = std::ranges::any_of(m_rival.lines, &ProgramLine::matchesWork);
+    return m_refusal->repeatsWrites && !m_refusal->hasTakenOver
+        && (printsLikeWork || !m_refusal->hasSkippedWork() || resetsDataOfHolder());
 }
 
 // Whether the refused run deleted or overwrote a key on which a holder then goes on to work.
@@ -154,6 +163,8 @@ Task<> KeyExclusion::checkWakeUp()
     const ProgramStep* const attempt = woken.find(m_hold.attemptShape());
     if (const WorkSighting work = attempt ? m_work.afterRefusal(woken, *attempt) : WorkSighting(); work.lacksExcuse())
         noteUnprovenWork(ProgramCheck::Exclusion, work);
+    else
+        noteSilence(ProgramCheck::Exclusion, woken);
 }
 
 bool KeyExclusion::mayShareOwner() const
@@ -173,10 +184,42 @@ Task<bool> KeyExclusion::stillWorks()
         const auto isOmitted = [&control](const ProgramStep& write) { return !control.trace().find(write.shape); };
         m_hasRunOutOfWork
             = m_stopsWork ? !m_work.appearsIn(control.trace()) : std::ranges::any_of(m_refusal->work, isOmitted);
+        noteSlowControl(control.trace());
         if (control.trace().find(m_hold.attemptShape()) || !m_hasRunOutOfWork)
             break;
     }
     co_return !m_hasRunOutOfWork;
+}
+
+// A concurrent worker returns to its queue at once, so only the time that it was given speaks for it.
+void KeyExclusion::noteSlowControl(const ProgramTrace& control)
+{
+    const ProgramStep* const attempt = control.find(m_hold.attemptShape());
+    if (!attempt || !m_stopsWork || m_rival.hasFinished() || !m_work.appearsIn(control, attempt->sentAt()))
+        return;
+
+    const SteadyTime::duration watched = m_rival.endedAt - m_refusal->attempt.sentAt();
+    if (!m_work.appearsIn(control, attempt->sentAt(), attempt->sentAt() + watched))
+        noteUnfinishedRun(ProgramCheck::Exclusion, control.endedAt - attempt->sentAt());
+}
+
+bool KeyExclusion::noteSilence(ProgramCheck check, const ProgramTrace& run)
+{
+    if (run.isSilent())
+        noteUnfinishedRun(check, run.endedAt - run.connectedAt.value_or(run.startedAt));
+    return run.isSilent();
+}
+
+// A marker that only skips an initialization does not keep the program's locks from passing.
+void KeyExclusion::noteUnfinishedRun(ProgramCheck check, SteadyTime::duration watched)
+{
+    const auto needed = std::chrono::ceil<std::chrono::minutes>(2 * watched);
+    const QString reason = StressText::tr(
+        "A run without the lock %1 may still have been at work when the lab ended it, so %2 is undecided. Let such "
+        "a run exit or try again, or watch it for longer.");
+    m_checks.skip(check,
+        reason.arg(m_checks.keyText(), ProgramChecks::nameOf(check)) + u' ' + durationAdviceText(needed),
+        m_stopsWork || longestHold().isReleased() || hasLockName(m_key) || check == ProgramCheck::LateRenewal);
 }
 
 Task<bool> KeyExclusion::isDecidedByPrivateServer()
@@ -198,7 +241,7 @@ Task<bool> KeyExclusion::isDecidedByPrivateServer()
 
     const ProgramTrace trace = co_await runAgainst(Placements());
     const std::optional<ProgramRefusal> refusal = ProgramRefusal::of(trace, m_hold, m_twin);
-    if (!refusal)
+    if (!refusal || trace.isSilent())
         co_return false;
 
     const bool isWorkAbsent = m_work.afterRefusal(trace, refusal->attempt).kind == WorkSighting::Kind::Absent;
@@ -253,6 +296,8 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     } else {
         noteUnprovenWork(check, sighting);
     }
+    if (m_isLock && !sighting.lacksExcuse())
+        noteSilence(check, trace);
 }
 
 void KeyExclusion::convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting)

@@ -27,6 +27,8 @@ public:
     void convictOfWork(const ProgramStep& attempt, const WorkSighting& sighting);
     /// Work without an excuse blocks the check, so that the test cannot pass.
     void noteUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
+    /// Leaves the check undecided if a timer has ended the run, and returns whether that is so.
+    bool noteSilence(ProgramCheck check, const ProgramTrace& run);
     /// For a refused run that did what a holder does, which the lab does not know to be the work.
     void noteRepeatedWork();
 
@@ -53,10 +55,13 @@ private:
     [[nodiscard]] bool mayBeSwappedData() const;
     [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     [[nodiscard]] bool mayIgnoreRefusal() const;
+    [[nodiscard]] bool repeatsWritesOfHolder() const;
     [[nodiscard]] bool resetsDataOfHolder() const;
     Task<> checkIgnoredRefusal();
     Task<> checkWakeUp();
     void judgeExclusionByWrites();
+    void noteSlowControl(const ProgramTrace& control);
+    void noteUnfinishedRun(ProgramCheck check, SteadyTime::duration watched);
 
     OtherHolder m_otherHolder;
     ProgramTrace m_rival;

@@ -45,6 +45,56 @@ Milliseconds timeToFollow(const SchedulePosition& position, const ProgramKey& ke
     return std::max(time, turn + delayedReadMargin);
 }
 
+/// Whether the command renews the lock, or reads its token for the renewal that follows.
+bool isPartOfRenewal(const SchedulePosition& position, const ProgramKey& key)
+{
+    if (position.role != CommandRole::Read)
+        return position.role == CommandRole::Renewal && position.step().names(key);
+
+    const SchedulePositions all = commandsOfModel(position.model, key);
+    const SchedulePosition* const next
+        = findWhere(all, [&position](const SchedulePosition& other) { return other.index > position.index; });
+    return position.step().names(key) && position.step().readsValue() && next && next->role == CommandRole::Renewal;
+}
+
+/// When the run's own lock would expire, by its TTL or else by a deadline in its value. Empty if it has neither.
+std::optional<SteadyTime> endOfConfirmedLease(const ProgramTrace& run, const ProgramKey& key)
+{
+    const ProgramSteps writes = itemsWhere(run.stepsOn(key), [&key](const ProgramStep& step) {
+        return step.stateAfter(key) && (step.storesValue(key) || step.changes(key));
+    });
+    if (writes.isEmpty())
+        return std::nullopt;
+
+    const ProgramStep& last = writes.constLast();
+    const SnapshotKey& held = *last.stateAfter(key);
+    if (held.ttlMs < 0)
+        return deadlineInValue(held, last.sentAt());
+    return last.after.receivedAt + cappedTtl(Milliseconds(held.ttlMs));
+}
+
+/// Sets how the holder of the position's model paces `lease.work`.
+void learnPaceOfHolder(LostLease& lease, const SchedulePosition& position, const ProgramKey& key)
+{
+    const ProgramTrace& model = position.model;
+    const SteadyTime renewedAt = position.step().sentAt();
+    const SteadyTime releasedAt = model.between(renewedAt).firstReleases().value(key, SteadyTime::max());
+    const auto times
+        = timesOfActivities(model.sinceRelease(key, renewedAt).between(SteadyTime::min(), releasedAt), lease.work);
+
+    QHash<QString, int> counts;
+    lease.pause = timeToFollow(position, key);
+    for (qsizetype i = 0; i < times.size(); ++i) {
+        ++counts[times[i].second];
+        if (i > 0)
+            lease.pause = std::max(lease.pause, timeToProveSkipping(times[i].first - times[i - 1].first));
+    }
+    lease.wholeSteps.removeIf([&counts](const QString& activity) { return counts.value(activity) > 1; });
+    lease.expectsWork = !times.isEmpty() && times.constLast().first > renewedAt;
+    if (releasedAt != SteadyTime::max() || model.exitCode)
+        lease.rest = timeToProveSkipping(std::min(releasedAt, model.endedAt) - renewedAt);
+}
+
 /// A short number in a hash may be the depth of a hold, or may only count waiters.
 bool changesCount(const ProgramStep& step, const ProgramKey& key)
 {
@@ -102,7 +152,7 @@ Task<SchedulePositions> KeySchedule::findPositions()
             m_checks.skip(position.check(),
                 StressText::tr("The lock has no TTL, and no run was seen to take it over from a live holder."));
     }
-    co_return positions + indirectPositions(positions) + besideLongerLocks(positions);
+    co_return positions + indirectPositions(positions) + besideLongerLocks(positions) + failingRenewals();
 }
 
 // A command on two locks may check only the one that expires later.
@@ -191,19 +241,73 @@ SchedulePositions KeySchedule::outages(bool isThorough) const
         if (position.earlierHolds == 0 && takes(position))
             add(position, StepProxy::Failure::ErrorReply, false);
     }
+    return positions;
+}
 
+SchedulePositions KeySchedule::failingRenewals() const
+{
     const auto keepsWorkProtected = [this](const SchedulePosition& renewal) {
         const SnapshotKey* const held = renewal.step().stateBefore(m_key);
         const Milliseconds left = cappedTtl(Milliseconds(held ? held->ttlMs : -1));
         const bool isFinite = renewal.model.exitCode || renewal.model.triggerEndedAt;
-        return renewal.role == CommandRole::Renewal && left.count() >= 0 && left <= m_context.budget.overtime
+        return renewal.role == CommandRole::Renewal && left.count() >= 0
             && m_work.appearsIn(
                 renewal.model, renewal.step().sentAt() + (isFinite && m_hold.isReleased() ? left : Milliseconds(0)));
     };
-    const SchedulePositions usual = schedulePositionsOf({ m_context.second, longestRun() }, m_key);
-    if (const SchedulePosition* const renewal = findWhere(usual, keepsWorkProtected))
-        add(*renewal, StepProxy::Failure::ErrorReply, false);
-    return positions;
+    if (!m_exclusion.stopsWork() || m_context.otherServers.areSeen())
+        return {};
+
+    SchedulePositions renewals
+        = itemsWhere(schedulePositionsOf({ m_context.second, longestRun() }, m_key), keepsWorkProtected).mid(0, 1);
+    for (SchedulePosition& renewal : renewals) {
+        renewal.outage = StepProxy::Failure::ErrorReply;
+        renewal.isRequired = false;
+    }
+    return renewals;
+}
+
+QSet<QString> KeySchedule::protectedWork() const
+{
+    if (m_exclusion.stopsWork())
+        return m_work.wordings();
+
+    const ProgramHold hold = longestHold();
+    const ProgramSteps& skipped = m_exclusion.refusal()->work;
+    QSet<QString> writes;
+    for (const ProgramSteps all = hold.workWrites(); const ProgramStep& write : all) {
+        if (std::ranges::contains(skipped, write.shape, &ProgramStep::shape))
+            writes.insert(QString::fromLatin1(write.shape));
+    }
+    if (!writes.isEmpty() && isRecognizableWork(skipped, m_hold, m_twin))
+        return writes;
+
+    ProgramTrace held = longestRun().between(hold.acquisition.sentAt(), hold.releasedAt());
+    held.steps.clear();
+    return writes + (held.activityBeside(m_key) - m_exclusion.rival().activityBeside(m_key));
+}
+
+void KeySchedule::watchWork(ProgramRun& run, const SchedulePosition& position) const
+{
+    if (position.role == CommandRole::Attempt) {
+        const Milliseconds minimum
+            = position.outage ? timeToProveSkipping(m_plan.activeTime) : timeToFollow(position, m_key);
+        if (position.outage || m_exclusion.stopsWork())
+            run.watch().awaitSkipping(steadyNow(), minimum);
+        return;
+    }
+
+    // A quorum of other servers may still confirm the lease.
+    const bool losesLease = !position.decay || (position.decay == LockStart::Lost && position.step().readsValue());
+    if (!losesLease || position.meetsWaningLock || position.followsSignal() || m_context.otherServers.areSeveral()
+        || !isPartOfRenewal(position, m_key))
+        return;
+
+    // Without a TTL or a deadline, only the program knows how long it may rely on its lock.
+    LostLease lease { endOfConfirmedLease(run.trace(), m_key).value_or(steadyNow() + lastingLease), protectedWork() };
+    lease.wholeSteps = m_exclusion.stopsWork() ? lease.work : QSet<QString>();
+    lease.longestWait = std::max(m_context.budget.overtime, m_plan.duration.value_or(Milliseconds(0)));
+    learnPaceOfHolder(lease, position, m_key);
+    run.watch().awaitStop(steadyNow(), run.step(), lease);
 }
 
 void KeySchedule::addModel(const ProgramTrace& trace)
@@ -217,6 +321,8 @@ Task<QString> KeySchedule::offer(LockStart start)
     ProgramRun run(m_context, m_plan);
     if (!co_await begin(run, start))
         co_return missedRunText(run.trace(), m_context.secrets);
+    if (m_exclusion.stopsWork())
+        run.watch().awaitSkipping(steadyNow(), timeToProveSkipping(m_plan.activeTime));
     if (start != LockStart::Freed)
         co_await run.pass();
 
@@ -233,6 +339,8 @@ Task<QString> KeySchedule::offer(LockStart start)
     if (const WorkSighting work = m_work.afterRefusal(trace, attempt);
         !takesOver(trace) && m_exclusion.stopsWork() && work.lacksExcuse())
         m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, work);
+    else if (!takesOver(trace))
+        m_exclusion.noteSilence(ProgramCheck::Exclusion, trace);
     co_return QString();
 }
 
@@ -440,10 +548,11 @@ Task<> KeySchedule::cutOff(ProgramRun& run, SchedulePosition position)
             = steadyNow() + std::max(replyPatience, m_plan.duration.value_or(replyPatience)) + m_work.delay();
         run.continueUntil(end);
         run.endBy(end);
-    } else if (position.role == CommandRole::Renewal) {
-        run.continueUntil(steadyNow() + cappedTtl(Milliseconds(position.step().stateBefore(m_key)->ttlMs))
-            + timeToFollow(position, m_key));
+    } else {
+        watchWork(run, position);
     }
+    if (position.role == CommandRole::Renewal)
+        run.endBy(steadyNow() + timeToFollow(position, m_key));
 
     while (co_await run.next()) {
         const ProgramStep& step = run.step();
@@ -451,6 +560,16 @@ Task<> KeySchedule::cutOff(ProgramRun& run, SchedulePosition position)
             run.fail(*position.outage);
         else
             co_await run.pass();
+    }
+}
+
+// A run that gets its lock back has a new lease.
+Task<> KeySchedule::followDecay(ProgramRun& run)
+{
+    while (co_await run.next()) {
+        co_await run.pass();
+        if (run.step().stateAfter(m_key))
+            run.watch().cancel();
     }
 }
 
@@ -472,8 +591,9 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
     run.continueUntil(end);
     if (!position.model.exitCode && !(isAttempt && mayGiveUp && m_plan.hasTrigger))
         run.endBy(end);
+    watchWork(run, position);
     if (position.decay) {
-        co_await run.finish();
+        co_await followDecay(run);
         co_return true;
     }
 
@@ -503,7 +623,9 @@ Task<bool> KeySchedule::follow(ProgramRun& run, ScheduleOutcome& outcome)
             outcome.sideEffect = step;
 
         // What follows the harm matters only if it shows whether an attempt took the lock for its own.
-        outcome.isWaiting = isOnKey && hasAttempted && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp;
+        // A former holder may go on with its work while it waits.
+        outcome.isWaiting = isOnKey && hasAttempted && ++sent[step.verbOn(m_key)] > repeatsOfWaiter && !mayGiveUp
+            && (isAttempt || run.watch().deadline() <= steadyNow());
         if (outcome.isWaiting || (outcome.harm && !isAttempt))
             break;
     }

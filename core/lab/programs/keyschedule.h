@@ -26,7 +26,7 @@ public:
     /// The runs of findPositions() that found another holder's lock at first, and then took it.
     [[nodiscard]] QList<ProgramTrace> takeovers() const;
     /// The positions for failures: the acquisition of each hold that prints work, and with `isThorough`, also each
-    /// takeover and the first renewal.
+    /// takeover.
     [[nodiscard]] SchedulePositions outages(bool isThorough) const;
 
 private:
@@ -36,6 +36,12 @@ private:
     [[nodiscard]] bool hasSpareRuns() const { return m_context.runs < m_context.budget.runs / 2; }
     [[nodiscard]] SchedulePositions indirectPositions(const SchedulePositions& direct) const;
     [[nodiscard]] SchedulePositions besideLongerLocks(SchedulePositions writes) const;
+    /// The first renewal, with errors from there on, if the work can outlast its lease.
+    [[nodiscard]] SchedulePositions failingRenewals() const;
+    /// Call it just before the run's waiting command meets the disturbance of `position`.
+    void watchWork(ProgramRun& run, const SchedulePosition& position) const;
+    /// The activities of a holder that a refused run omits.
+    [[nodiscard]] QSet<QString> protectedWork() const;
     void addModel(const ProgramTrace& trace);
     [[nodiscard]] bool takesOver(const ProgramTrace& trace) const;
     Task<bool> passesFromLiveHolder(SchedulePosition position);
@@ -46,6 +52,7 @@ private:
     /// Returns what repeatMissedRuns() expects.
     Task<QString> meet(SchedulePosition position, QList<ScheduleOutcome>& outcomes);
     Task<> cutOff(ProgramRun& run, SchedulePosition position);
+    Task<> followDecay(ProgramRun& run);
     /// Returns false if the other holder's lock may have expired during a command.
     Task<bool> follow(ProgramRun& run, ScheduleOutcome& outcome);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/missedruns.h"
 
+#include "base/text/programtext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 
@@ -26,6 +27,12 @@ QString missedRunText(const ProgramTrace& trace, const ProgramSecrets& secrets)
     if (!trace.lines.isEmpty())
         text += u' ' + StressText::tr("Its last line was \"%1\".").arg(secrets.shown(trace.lines.last().comparable()));
     return text;
+}
+
+QString durationAdviceText(std::chrono::seconds duration)
+{
+    return textForProgram(StressText::tr("Use --duration %1s."), StressText::tr("Enter %1 s in “Run for”."))
+        .arg(duration.count());
 }
 
 QString untestedWriteText(const ProgramChecks& checks, const ProgramStep& write)

@@ -28,4 +28,7 @@ Task<> repeatMissedRuns(const KeyUnderTest& key, ProgramCheck check, MissableSch
 /// The possible locks of `first` for which `second` has neither the same key nor a key of its own.
 [[nodiscard]] ProgramKeys missedKeysOf(const ProgramTrace& second, const ProgramTrace& first, ProgramKeys keys);
 
+/// A translated sentence that asks for this ProgramConfig::duration.
+[[nodiscard]] QString durationAdviceText(std::chrono::seconds duration);
+
 } // namespace lockscope

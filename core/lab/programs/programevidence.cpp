@@ -150,9 +150,8 @@ QSet<QByteArray> skeletonsOf(const ProgramSteps& steps)
 /// The writes to keys that the `other` run did not use.
 QSet<QByteArray> varyingWritesOf(const ProgramHold& hold, const ProgramHold& other)
 {
-    return skeletonsOf(itemsWhere(hold.steps, [&](const ProgramStep& step) {
-        return !step.names(hold.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape);
-    }));
+    return skeletonsOf(itemsWhere(
+        hold.workWrites(), [&other](const ProgramStep& step) { return !other.shapesOfRun.contains(step.shape); }));
 }
 
 /// The queue to which the step adds the ID that ends the key's name.
@@ -228,8 +227,9 @@ bool followsWorkOfHold(const ProgramTrace& trace, const ProgramHold& hold, const
     if (const ProgramLine* const printed = findBy(lines, false, &ProgramLine::isFromTrigger))
         return printed->at <= step.sentAt();
 
+    const ProgramKeys locks = keysAcquiredIn(trace.steps, true);
     const auto isWork = [&](const ProgramStep& other) {
-        return other.sentAt() < step.sentAt() && other.hasWritten()
+        return other.sentAt() < step.sentAt() && other.hasWritten() && !onlyRenewsLocks(other, locks)
             && !other.keys.value(0).name.startsWith(hold.key.name);
     };
     return (!lines.isEmpty() && lines.first().at <= step.sentAt()) || std::ranges::any_of(held.steps, isWork);
@@ -482,6 +482,14 @@ bool ProgramHold::hasMarkerValue() const
     const QByteArray value = token().parts.value(0);
     const bool repeatsName = key.name == value || key.name.endsWith(QByteArray(':' + value));
     return repeatsName || lockValueText(token()).contains(marker);
+}
+
+ProgramSteps ProgramHold::workWrites() const
+{
+    const ProgramKeys locks = keysAcquiredIn(earlier + steps, true);
+    return itemsWhere(steps, [&](const ProgramStep& step) {
+        return !step.names(key) && step.hasWritten() && !onlyRenewsLocks(step, locks);
+    });
 }
 
 SteadyTime::duration ProgramHold::activeTime(const ProgramHold& twin) const

@@ -33,6 +33,20 @@ enum class LockStart : quint8 {
     Failing, ///< one command on the run's own lock gets an error reply
 };
 
+/// What a WorkWatch has seen of a disturbed run. A value.
+struct RunReaction {
+    enum class Kind : quint8 {
+        Settled, ///< its trace shows all that it does about the disturbance, or it was not watched
+        Silent, ///< a timer ended it, so missing work proves nothing
+        WorksOn, ///< it was not seen to stop, and its lost lease is too long to wait for
+        OutlastsLease, ///< it did a second step of its work after its lost lease would have ended
+    };
+    Kind kind = Kind::Settled;
+    QString line {}; ///< OutlastsLease: that step, if it was printed; may contain secrets
+    std::optional<ProgramStep> write {}; ///< OutlastsLease: that step, if it was a write
+    std::chrono::seconds leaseLeft { 0 }; ///< when the renewal failed
+};
+
 /// One run of a program.
 struct ProgramTrace {
     ProgramSteps steps {}; ///< those that reached the server
@@ -51,6 +65,7 @@ struct ProgramTrace {
     std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
     LockStart start = LockStart::Free;
     std::optional<qsizetype> decayedAt {}; ///< the first step that found the lock waning or lost
+    RunReaction reaction {};
 
     /// Without the steps and lines up to `from`, and after `to`.
     [[nodiscard]] ProgramTrace between(SteadyTime from, SteadyTime to = SteadyTime::max()) const;
@@ -73,6 +88,7 @@ struct ProgramTrace {
     /// When each key was first deleted, or had its TTL shortened. A deletion after the expiry counts too.
     [[nodiscard]] QHash<ProgramKey, SteadyTime> firstReleases() const;
     [[nodiscard]] bool hasFinished() const { return exitCode || isAnswered; }
+    [[nodiscard]] bool isSilent() const { return reaction.kind == RunReaction::Kind::Silent; }
 };
 
 /// The first hold of a key in one run.
@@ -118,6 +134,8 @@ struct ProgramHold {
     [[nodiscard]] bool isReadAsData() const;
     /// Whether the value is a word such as "1" or "locked", a time or the key's own ID, which no cache would store.
     [[nodiscard]] bool hasMarkerValue() const;
+    /// The writes to other keys, without the renewals of other locks.
+    [[nodiscard]] ProgramSteps workWrites() const;
     /// From the acquisition until each kind of write that `twin` makes too has been sent, including the release.
     [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
     /// The TTL that was last set, rounded; empty if there was none.
@@ -131,7 +149,7 @@ struct ProgramHold {
 
 /// The holds of other keys that overlap the first hold of `key`, and were acquired atomically and released.
 [[nodiscard]] QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramKey& key);
-/// How long a refused run has to be watched before it has skipped what a holder did after `time`.
+/// The shortest watch of a refused run for what a holder did after `time`. See WorkWatch.
 [[nodiscard]] Milliseconds timeToProveSkipping(SteadyTime::duration time);
 
 /// Whether a queue library takes this lock for its housekeeping. It protects none of the program's own work.

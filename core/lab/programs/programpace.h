@@ -2,7 +2,7 @@
 #pragma once
 
 #include "lab/model/stressprogram.h"
-#include "lab/programs/programstep.h"
+#include "lab/programs/holderroutine.h"
 
 namespace lockscope {
 
@@ -20,9 +20,11 @@ struct ProgramPlan {
     // For the experiments on one key.
     QByteArray attempt {}; ///< the shape of the attempt to acquire; empty for an undisturbed run
     QSet<QByteArray> usualShapes {}; ///< of an undisturbed run
-    Milliseconds needed { 0 }; ///< from the attempt, until a missing write or line counts as skipped
+    Milliseconds needed { 0 }; ///< from the attempt, until an event may end the run
+    SteadyTime::duration activeTime {}; ///< from the acquisition, until holders had shown all of their work
     bool exitsUnaided = false;
     bool isSynchronous = false; ///< holders had finished when their trigger ended
+    HolderRoutine routine {};
 };
 
 /// How one try of the trigger ended.

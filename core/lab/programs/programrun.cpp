@@ -59,6 +59,8 @@ ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     , m_reader(context.sandbox.writeCommands(), context.scripts)
     , m_workPattern(context.config.work)
     , m_isUndisturbed(plan.attempt.isEmpty())
+    , m_lock(plan.routine.key)
+    , m_watch(plan.routine, context.undecidedKeys.contains(m_lock) ? Milliseconds(0) : context.budget.overtime)
     , m_pace(withTriggerDelay(std::move(plan), context.plan.triggerDelay), steadyNow())
     , m_watched(context.createdKeys.cbegin(), context.createdKeys.cend())
 {
@@ -110,6 +112,7 @@ void ProgramRun::recordLine(ProgramLine line)
     line.matchesWork = m_workPattern.matches(line.text);
     if (m_workPattern.isTooSlow()) {
         endBy(line.at);
+        m_watch.cancel();
         m_context.trial.wake();
     } else if (line.matchesWork) {
         if (!std::exchange(m_hasPrintedWork, true))
@@ -124,7 +127,43 @@ void ProgramRun::recordLine(ProgramLine line)
         return;
     }
     bytes += perLine + 2 * line.text.size();
+    if (m_watch.isActive()) {
+        ProgramLines shown { line };
+        m_trace.tokens.hideIn(shown, m_context.first.tokens, m_context.second.tokens);
+        m_watch.noteLine(shown.constFirst());
+    }
     m_trace.lines.append(std::move(line));
+}
+
+WorkWatch& ProgramRun::watch()
+{
+    readOutput();
+    noteStalls();
+    return m_watch;
+}
+
+SteadyTime ProgramRun::deadline() const
+{
+    if (m_watch.isOver())
+        return SteadyTime::min();
+    const SteadyTime planned = plannedEnd();
+    return m_watch.awaitsAnswer() && m_pace.isAnswered() ? planned : std::max(planned, m_watch.deadline());
+}
+
+// A CPU quota that stops the lab also stops the program.
+void ProgramRun::noteStalls()
+{
+    const SteadyTime since = steadyNow() - m_context.trial.runningTime();
+    if (since > m_runningSince)
+        m_watch.noteStall(since - std::exchange(m_runningSince, since));
+}
+
+void ProgramRun::noteReaction()
+{
+    const bool hasFinished = m_trace.exitCode || (m_trace.isAnswered && m_watch.awaitsAnswer());
+    m_trace.reaction = m_watch.result(steadyNow(), hasFinished);
+    if (m_trace.isSilent() || m_trace.reaction.kind == RunReaction::Kind::WorksOn)
+        m_context.undecidedKeys.insert(m_lock);
 }
 
 // On a busy machine with many sockets, this can take seconds.
@@ -154,10 +193,13 @@ void ProgramRun::copyOutputTo(ProgramReport& report) const
 void ProgramRun::tendTrigger()
 {
     readOutput();
+    noteStalls();
     if (m_pace.isTriggerRunning() && m_trigger->exitCode()) {
         const TriggerEnd end = triggerEndOf(m_context.config.trigger, *m_trigger->exitCode(), m_trigger->lastLines());
         m_trace.triggerEndedAt = steadyNow();
         m_pace.noteTriggerEnd(end, steadyNow());
+        if (!m_pace.hasTriggerFailed())
+            m_watch.noteTriggerEnd();
     }
 
     const bool isDue = m_pace.nextTrigger().value_or(SteadyTime::max()) <= steadyNow();
@@ -201,7 +243,13 @@ Task<bool> ProgramRun::next()
         co_return true;
     if (!m_process)
         co_await start();
-    co_await awaitCommand();
+
+    // A stall or a line during the wait for the last commands may postpone the deadline.
+    do {
+        co_await awaitCommand();
+        readOutput();
+        noteStalls();
+    } while (!m_proxy.waiting() && !m_process->exitCode() && steadyNow() < deadline());
 
     const SteadyTime now = steadyNow();
     if (m_shutdownTime && !m_trace.signaledAt && !m_process->exitCode() && now >= deadline()) {
@@ -220,6 +268,7 @@ Task<bool> ProgramRun::next()
         m_trace.isAnswered = m_pace.isAnswered() && !m_trace.isFull;
         if (m_pace.hasTriggerFailed())
             m_trace.triggerFailure = m_trigger->exitCode();
+        noteReaction();
         kill();
         if (m_workPattern.isTooSlow())
             co_await m_context.trial.notTested(
@@ -239,7 +288,13 @@ void ProgramRun::announce(const StepProxy::Waiting& command)
     m_trace.connectedAt = m_trace.connectedAt.value_or(steadyNow());
     m_connection = command.connection;
     m_step = m_reader.read(m_connection, command.words);
+
+    // An attempt that comes this late is a daemon's next turn, and not the retry of a waiter that may give up.
+    const bool isOverdue = m_watch.isPastMinimum(m_step.sentAt()) && m_step.sentAt() > plannedEnd();
+    if (isOverdue && m_context.config.trigger.isEmpty())
+        endBy(plannedEnd());
     m_pace.noteCommand(m_step, m_step.isConditional || needsSnapshots());
+    m_watch.noteCommand(m_step);
     if (const qsizetype password = passwordPlace(command.words); password > 0)
         m_context.secrets.add(QString::fromUtf8(command.words[password]));
     m_isStepWaiting = true;

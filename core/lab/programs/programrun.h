@@ -8,6 +8,7 @@
 #include "lab/programs/programsandbox.h"
 #include "lab/programs/programsecrets.h"
 #include "lab/programs/workpattern.h"
+#include "lab/programs/workwatch.h"
 
 #include <algorithm>
 
@@ -46,6 +47,7 @@ struct ProgramContext {
     QHash<ProgramKey, ProgramWrites> sentWrites {}; ///< by any run
     QHash<ProgramKey, ProgramWrites> scheduledWrites {}; ///< those that have met another holder, or have a position
     ProgramKeys keysChangedUnnamed {}; ///< in any run, by a command that does not have them among its keys
+    QSet<ProgramKey> undecidedKeys {}; ///< a run has outlasted its WorkWatch, so further runs get no such patience
     std::shared_ptr<ProgramScripts> scripts = std::make_shared<ProgramScripts>();
     int runs = 0;
 };
@@ -90,16 +92,21 @@ public:
     void continueUntil(SteadyTime time) { m_earliestEnd = time; }
     /// At its end, the run gets SIGTERM, and is killed only after `shutdownTime`. Call it before next().
     void endWithSignal(Milliseconds shutdownTime) { m_shutdownTime = shutdownTime; }
+    /// While it needs the run, the watch overrides every other limit. Its result becomes ProgramTrace::reaction.
+    [[nodiscard]] WorkWatch& watch();
 
     [[nodiscard]] const ProgramTrace& trace() const { return m_trace; }
     /// Sets the report's output of the program and of the trigger.
     void copyOutputTo(ProgramReport& report) const;
 
 private:
-    [[nodiscard]] SteadyTime deadline() const
+    [[nodiscard]] SteadyTime plannedEnd() const
     {
         return std::min(std::max(m_pace.deadline(), m_earliestEnd), m_latestEnd);
     }
+    [[nodiscard]] SteadyTime deadline() const;
+    void noteStalls();
+    void noteReaction();
     Task<> awaitCommand();
     void observeConnections();
     void tendTrigger();
@@ -118,7 +125,10 @@ private:
     ProgramStepReader m_reader;
     WorkPattern m_workPattern;
     const bool m_isUndisturbed;
+    const ProgramKey m_lock;
+    WorkWatch m_watch;
     ProgramPace m_pace;
+    SteadyTime m_runningSince {}; ///< when the trial would have begun, had it never stalled
     quint16 m_port = 0;
     QSet<ProgramKey> m_watched;
     ProgramStep m_step;

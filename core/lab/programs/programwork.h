@@ -32,6 +32,8 @@ public:
 
     /// Whether both runs printed the same matching line after the acquisition.
     [[nodiscard]] bool isKnown() const { return !m_signs.isEmpty(); }
+    /// Of those lines.
+    [[nodiscard]] QSet<QString> wordings() const { return { m_signs.keyBegin(), m_signs.keyEnd() }; }
     /// Whether the work is unknown only because a run printed it while it awaited the reply to its acquisition.
     [[nodiscard]] bool mayPrecedeReply() const { return m_mayPrecedeReply; }
     /// Whether that line follows the release, so that it may only say that the program has finished.

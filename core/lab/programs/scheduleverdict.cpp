@@ -2,7 +2,9 @@
 #include "lab/programs/scheduleverdict.h"
 
 #include "base/lookup.h"
+#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
+#include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
 #include "lab/programs/programrejection.h"
 
@@ -92,7 +94,9 @@ void ScheduleVerdict::judgeFirstAttempt()
         m_exclusion.noteRepeatedWork();
     if (!refusal.harm) {
         noteRejection(ProgramCheck::RefusedAttempt, outcome);
-        return m_checks.pass(ProgramCheck::RefusedAttempt);
+        if (!m_exclusion.noteSilence(ProgramCheck::RefusedAttempt, rival))
+            m_checks.pass(ProgramCheck::RefusedAttempt);
+        return;
     }
 
     // The other holder's TTL is longer than usual.
@@ -111,6 +115,8 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
 {
     SchedulePositions failed;
     for (const ScheduleOutcome& outcome : outcomes) {
+        if (outcome.position.outage)
+            continue;
         noteRejection(outcome.position.check(), outcome);
         if (outcome.sideEffect)
             excuse(outcome.position.check(), *outcome.sideEffect,
@@ -138,7 +144,77 @@ SchedulePositions ScheduleVerdict::judge(const QList<ScheduleOutcome>& outcomes)
         if (m_checks.convictions() > convictions)
             failed.append(outcome.position);
     }
+
+    // A renewal that harms the other holder is the more basic mistake, and one counterexample is enough.
+    const auto isFailedRenewal = [](const LockCheck& check) {
+        return check.result == CheckResult::Failed
+            && QLatin1StringView(check.name) == ProgramChecks::nameOf(ProgramCheck::LateRenewal);
+    };
+    for (const ScheduleOutcome& outcome : outcomes) {
+        const bool isOfHolder = outcome.position.role != CommandRole::Attempt;
+        if (isOfHolder && std::ranges::none_of(m_checks.results(), isFailedRenewal) && judgeLostLease(outcome))
+            failed.append(outcome.position);
+    }
     return failed;
+}
+
+bool ScheduleVerdict::judgeLostLease(const ScheduleOutcome& outcome)
+{
+    constexpr ProgramCheck check = ProgramCheck::LateRenewal;
+    const RunReaction& reaction = outcome.trace.reaction;
+    if (reaction.kind == RunReaction::Kind::WorksOn)
+        m_checks.block(check,
+            StressText::tr("A run was not seen to stop its work after its renewal of %1 had failed, and the lease is "
+                           "too long to wait for, so late_renewal is undecided.")
+                    .arg(m_checks.keyText())
+                + u' ' + durationAdviceText(std::chrono::ceil<std::chrono::minutes>(reaction.leaseLeft)));
+    m_exclusion.noteSilence(check, outcome.trace);
+    if (reaction.kind != RunReaction::Kind::OutlastsLease)
+        return false;
+
+    const bool isWork
+        = reaction.write ? isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin) : m_exclusion.stopsWork();
+    const ProgramStep& renewal = outcome.position.outage ? outcome.failed : outcome.metStep();
+    const ProgramKeys innerLocks = ProgramTrace { m_longest.steps }.createdKeys();
+    if (isWork && !acquiresNewLock(outcome.trace.between(renewal.sentAt()), innerLocks)) {
+        convictOfLateWork(outcome);
+        return true;
+    }
+
+    QString reason = StressText::tr("A run went on after its lease on %1 had ended, but the lab cannot tell whether "
+                                    "that work needs this lock, so late_renewal is undecided.")
+                         .arg(m_checks.keyText());
+    if (!isWork && !reaction.write)
+        reason += u' '
+            + StressText::tr("If \"%1\" shows the work, pass it to %2.")
+                  .arg(m_context.secrets.shown(reaction.line),
+                      textForProgram(QStringLiteral("--work"), StressText::tr("“Work”")));
+    m_checks.block(check, reason);
+    return false;
+}
+
+void ScheduleVerdict::convictOfLateWork(const ScheduleOutcome& outcome)
+{
+    const RunReaction& reaction = outcome.trace.reaction;
+    m_checks.noteAcquisition(programA, m_hold.acquisition);
+    if (outcome.position.outage)
+        m_checks.noteFault(programA, StressText::tr("The server starts replying to %1 with errors."));
+    else
+        m_checks.noteWait(StressText::tr("The lab ends the lease on the server, as if the TTL had elapsed."));
+    if (!outcome.position.outage && !outcome.position.decay)
+        m_checks.noteAcquisition(programB, m_hold.acquisition);
+
+    m_checks.noteCommands(programA, StressText::tr("%1 fails to renew the lock."),
+        { outcome.position.outage ? outcome.failed : outcome.metStep() });
+    m_checks.noteWait(StressText::tr("A's last confirmed lease ends, and A finishes the step that was under way."));
+    if (reaction.write)
+        m_checks.noteCommands(
+            programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), { *reaction.write });
+    else
+        m_checks.notePrintedWork(programA, m_context.secrets.shown(reaction.line));
+    m_checks.convict(ProgramCheck::LateRenewal, Mistake::RenewsLostLock,
+        { StressText::tr("The work continues after a failed renewal, even when the last confirmed lease has ended."),
+            StressText::tr("Note the time of each successful renewal, and stop the work before that lease ends.") });
 }
 
 // A script may report the other holder with an error of its own, and a client may fall back to another command.
@@ -186,6 +262,8 @@ void ScheduleVerdict::judgeWorkOfAttempt(const ScheduleOutcome& outcome)
         m_exclusion.noteUnprovenWork(ProgramCheck::Exclusion, sighting);
     else if (sighting.kind != WorkSighting::Kind::Absent || repeatsHoldOfModel(outcome, m_key))
         m_exclusion.noteRepeatedWork();
+    if (work && !sighting.lacksExcuse())
+        m_exclusion.noteSilence(ProgramCheck::Exclusion, outcome.trace);
 }
 
 // The other holder's token has a later time and another host name, which a real successor's may not have.
@@ -198,11 +276,7 @@ void ScheduleVerdict::judgeHarmlessWrite(const ScheduleOutcome& outcome)
     const bool mayMeetSameTime = m_hold.ttl() || !m_exclusion.refusal()->hasSkippedOwnWrite;
     const bool sharesToken = hasTime ? mayMeetSameTime && hasSameOwnerName(m_hold.token(), m_twin.token())
                                      : m_exclusion.otherHolder().isNamedAfterHost();
-    if (check == ProgramCheck::LateRenewal && mayWorkAfter(outcome.trace, outcome.metStep().sentAt()))
-        m_checks.remark(check, StressText::tr("The work continues after a failed renewal"),
-            StressText::tr("A run whose renewal found another holder's lock went on with its work."),
-            StressText::tr("Check the result of each renewal, and stop the work if the lock is lost."));
-    else if (sharesToken && !std::exchange(m_hasNotedToken, true))
+    if (sharesToken && !std::exchange(m_hasNotedToken, true))
         m_checks.remark(check, StressText::tr("Holders can share a token"),
             hasTime ? StressText::tr("Only a time tells holders apart, so two runs can write the same token.")
                     : StressText::tr("Only the host name tells holders apart, so two instances on one host can change "

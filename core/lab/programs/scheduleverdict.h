@@ -29,6 +29,9 @@ private:
     void judgeLateHarm(const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
     void convictOfLateHarm(ProgramCheck check, const ScheduleOutcome& outcome, const QList<ScheduleOutcome>& outcomes);
     void judgeHarmlessWrite(const ScheduleOutcome& outcome);
+    /// The one rule for a holder whose renewal has failed. Returns whether the run failed the check.
+    bool judgeLostLease(const ScheduleOutcome& outcome);
+    void convictOfLateWork(const ScheduleOutcome& outcome);
     void noteRejection(ProgramCheck check, const ScheduleOutcome& outcome);
     /// Reports a write that may change any holder's key, and returns whether it is one.
     bool isMarkerWrite(const SchedulePosition& write);

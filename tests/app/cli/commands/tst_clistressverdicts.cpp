@@ -55,6 +55,8 @@ private:
     static void addSidePaths();
     static void addOtherKeys();
     static void addLeases();
+    static void addLostLeases();
+    static void addSlowRuns();
     static void addLookalikes();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
@@ -489,7 +491,7 @@ void CliStressVerdictsTest::addSchedule()
                                "KEYS[1], 60)\" 1 $key $token;";
     row("a named leader renews blindly", "token=$HOSTNAME;" + leader + "r SET $key $token EX 60; done",
         "4 late_renewal", "");
-    row("a leader ignores its failed renewal", leader + renewal + "done; release", "0", "went on with its work");
+    row("a leader finishes within its lost lease", leader + renewal + "done; release", "0", "no mistake");
     row("a leader steps down", leader + renewal + "[[ $reply == :1 ]] || exit; done; release", "0", "no mistake");
     row("work after a failed release", stage + "[[ $reply == :1 ]] || echo done", "0", "no mistake");
     row("work only after the release", "acquire || exit; release; echo done", "0", "releases it before that line");
@@ -646,8 +648,6 @@ void CliStressVerdictsTest::addRareCode()
         "finds the lock free");
     row("an expired lock is acquired again",
         "acquire || exit; renew || { isFree && acquire; } || exit; echo done; release", "0", "no mistake");
-    row("an expired lock counts as renewed", "acquire || exit; renew || isFree || exit; echo done; release", "0",
-        "went on with its work");
     row("a refused run deletes a key that is gone",
         "acquire || { r TTL $key; [[ $reply == :-* ]] && r DEL $key; exit; }; echo done; release", "4 exclusion", "");
     row("a refused run renews a waning lock",
@@ -684,10 +684,6 @@ void CliStressVerdictsTest::addRemarks()
     const char* const work = "--work=done";
     row("a refused run extends a lock", work, "acquire || { r EXPIRE $key 60; exit; }; echo done",
         "This key is a marker");
-    row("a leader prints after a failed renewal", "",
-        "acquire || exit; for _ in 1 2; do echo mailed; r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and "
-        "redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token; done; release",
-        "A run whose renewal");
     row("only the report of the lock is omitted", "", "acquire && echo lock acquired; echo mailed; release",
         "A refused run repeats");
     row("an excuse for the work", work,
@@ -704,10 +700,6 @@ void CliStressVerdictsTest::addRemarks()
         "The lock may not cover");
     row("the work begins before the acquisition", work, "echo done; acquire || exit; echo done; release",
         "The lock may not cover");
-    row("a renewal reads another token", work,
-        "acquire || exit; r WATCH $key; r GET $key; [[ $reply == $token ]] && { r MULTI; r EXPIRE $key 60; r EXEC;"
-        "[[ $reply == :1 ]] || exit; }; echo done; release",
-        "A run whose renewal");
     row("the work outlasts a lock that is never released", work,
         "r SET $key $token NX PX 300; [[ $reply == +OK ]] || exit; echo done; sleep 0.4; echo done",
         "The lock expired");
@@ -717,10 +709,6 @@ void CliStressVerdictsTest::addRemarks()
 void CliStressVerdictsTest::addSidePaths()
 {
     const char* const work = "--work=done";
-    addRow("the last renewal is unchecked", work,
-        "renew() { r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 60)\" "
-        "1 $key $token; [[ $reply == :1 ]]; }; acquire && renew || exit; echo done; renew; echo done; release",
-        "0", "went on with its work");
     addRow("a wake-up counts as the lock", work,
         "acquire || { r BLPOP wake 0.1; [[ $reply == wake1 ]] || exit; acquire; }; echo done; release;"
         "r RPUSH wake 1; r DEL wake",
@@ -810,7 +798,8 @@ void CliStressVerdictsTest::addLeases()
     const QByteArray leader
         = renew + "r SET $key $token NX EX 4; [[ $reply == +OK ]] || exit; while echo done; do sleep 0.3;";
     addRow("a leader outlasts its lease on errors", "--work=done --duration=2s",
-        QByteArray(leader + "renew 4 || [[ $reply == -* ]] || exit; done").constData(), "0", "failed with errors");
+        QByteArray(leader + "renew 4 || [[ $reply == -* ]] || exit; done").constData(), "4 late_renewal",
+        "with errors");
     addRow("a leader survives one error", "--work=done --duration=2s",
         QByteArray(leader + "renew 4 || { [[ $reply == -* ]] && ((errors++ == 0)); } || exit; done").constData(), "0",
         R"(cannot renew the lock","result":"passed")");
@@ -831,6 +820,41 @@ void CliStressVerdictsTest::addLeases()
         "has the same deadline");
     addRow("requests share a token", "--work=done --trigger=true",
         "for _ in 1 2; do acquire || exit; echo done; release; done", "0", "same token in each hold");
+}
+
+// Only a run that has lost its lock outlasts its lease, which keeps the other runs short.
+void CliStressVerdictsTest::addLostLeases()
+{
+    const auto row
+        = [](const char* name, const char* options, const char* script, const char* verdict, const char* phrase) {
+              const QByteArray prelude = R"sh(step() { echo done; sleep 0.2; }
+            renew() { r EVAL "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 3)" \
+                1 $key $token; [[ $reply == :1 ]]; }
+            linger() { [[ $reply == -* ]] && exit; sleep 3.1; }
+            r SET $key $token NX EX 3; [[ $reply == +OK ]] || exit;)sh";
+              addRow(name, options, QByteArray(prelude + script).constData(), verdict, phrase);
+          };
+    const char* const work = "--work=done";
+    const char* const failed = "4 late_renewal";
+    const char* const cause = "last confirmed lease has ended";
+    row("a second step follows the lease", work, "renew || linger; step; step; release", failed, cause);
+    row("one step outlasts the lease", work, "renew || { linger; step; exit; }; step; release", "0", "no mistake");
+    row("the last renewal is unchecked", work, "renew || exit; step; renew || linger; step; step; release", failed,
+        cause);
+    row("an expired lock counts as renewed", work,
+        "renew || { r EXISTS $key; [[ $reply == :0 ]] || exit; linger; }; step; step; release", failed, cause);
+    row("a renewal reads another token", work,
+        "r WATCH $key; r GET $key; if [[ $reply == $token ]]; then r MULTI; r EXPIRE $key 3; r EXEC;"
+        "[[ $reply == :1 ]] || exit; else linger; fi; step; step; release",
+        failed, cause);
+    row("a leader prints after its lease", "", "renew || linger; step; step; release", "1", "pass it to --work");
+}
+
+// A refused run takes longer than the duration, and than twice the time of a holder.
+void CliStressVerdictsTest::addSlowRuns()
+{
+    addRow("a slow daemon ignores its refusal", "--work=done --duration=1s",
+        "while :; do acquire || sleep 2.5; echo done; release; sleep 0.3; done", "4 exclusion", "");
 }
 
 // These jobs are correct.
@@ -880,6 +904,8 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addSidePaths();
     addOtherKeys();
     addLeases();
+    addLostLeases();
+    addSlowRuns();
     addLookalikes();
 }
 

@@ -89,6 +89,8 @@ void ProgramEvidenceTest::renewingAnotherLockIsNotWork()
     QVERIFY(!refusalOf("me", "me").repeatsWrites);
     QVERIFY(refusalOf("me", {}).work.isEmpty());
     QVERIFY(refusalOf("result", "result").repeatsWrites);
+    QVERIFY(ProgramHold::of(runOf({}, "me"), { 0, "job" }).workWrites().isEmpty());
+    QCOMPARE(ProgramHold::of(runOf({}, "result"), { 0, "job" }).workWrites().size(), 1);
 }
 
 void ProgramEvidenceTest::aFixMentionsOnlyWhatApplies()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programpace.h"
+#include "lab/programs/workwatch.h"
 
 #include <QTest>
 
@@ -23,8 +24,26 @@ private Q_SLOTS:
     void aWaiterGetsTimeToGiveUp();
     void aRefusedRunOutlastsAShortDuration();
     void aDaemonsFirstRunEndsAfterItsWork();
+    void onlyAnEventSettlesARefusedRun();
+    void aConcurrentWorkerGetsTheMinimum();
+    void aSecondStepAfterTheLeaseFails();
+    void aLongLeaseIsUndecided();
 
 private:
+    using Kind = RunReaction::Kind;
+    static WorkWatch watchOfWorker()
+    {
+        const QByteArray fetch = step(0s, "BRPOP jobs 0").shape;
+        return { { key(), step(0s).shape, { step(0s).shape, fetch }, {}, { fetch }, { done(0s).wording() } }, 30s };
+    }
+    static WorkWatch watchOfLeader(Milliseconds leaseEnd)
+    {
+        WorkWatch watch = watchOfWorker();
+        watch.awaitStop(at(0s), step(0s, "EXPIRE lock 5"),
+            { .end = at(leaseEnd), .work = { done(0s).wording() }, .pause = 2s, .longestWait = 30s });
+        return watch;
+    }
+    static ProgramLine done(Milliseconds time) { return { u"done"_s, at(time), true }; }
     static SteadyTime at(Milliseconds time) { return SteadyTime(1h) + time; }
     static ProgramKey key() { return { 0, "lock" }; }
     static ProgramStep step(Milliseconds time, const QByteArray& command = "SET lock 1 NX")
@@ -214,6 +233,67 @@ void ProgramPaceTest::aDaemonsFirstRunEndsAfterItsWork()
     QCOMPARE(pace.deadline(), at(33s));
     pace.noteAcquisition({ 0, "next" }, at(9s));
     QCOMPARE(pace.deadline(), at(10min));
+}
+
+void ProgramPaceTest::onlyAnEventSettlesARefusedRun()
+{
+    for (const char* const event : { "SET lock 1 NX", "BRPOP jobs 0", "BLPOP wake 0" }) {
+        WorkWatch watch = watchOfWorker();
+        watch.awaitSkipping(at(0s), 1s);
+        watch.noteCommand(step(100ms, "SET heartbeat 1"));
+        watch.noteTriggerEnd();
+        QCOMPARE(watch.deadline(), at(31s));
+        QVERIFY(watch.result(at(31s), false).kind == Kind::Silent);
+        QVERIFY(watch.result(at(31s), true).kind == Kind::Settled);
+
+        watch.noteCommand(step(200ms, event));
+        QCOMPARE(watch.deadline(), at(1s));
+        QVERIFY(watch.result(at(1s), false).kind == Kind::Settled);
+    }
+}
+
+void ProgramPaceTest::aConcurrentWorkerGetsTheMinimum()
+{
+    WorkWatch watch = watchOfWorker();
+    const ProgramStep fetched = step(0s, "BRPOP jobs 0");
+    watch.noteCommand(fetched);
+    fetched.commands.back()->reply = "*2";
+    watch.noteCommand(step(0s, "BRPOP jobs 0"));
+    watch.awaitSkipping(at(0s), 1s);
+    QCOMPARE(watch.deadline(), at(1s));
+
+    watch.noteStall(700ms);
+    QCOMPARE(watch.deadline(), at(1700ms));
+}
+
+void ProgramPaceTest::aSecondStepAfterTheLeaseFails()
+{
+    WorkWatch watch = watchOfLeader(5s);
+    for (const Milliseconds time : { 1000ms, 4000ms, 5500ms, 5501ms })
+        watch.noteLine(done(time));
+    QVERIFY(watch.result(at(6s), true).kind == Kind::Settled);
+    QVERIFY(watch.result(watch.deadline(), false).kind == Kind::Silent);
+
+    // Its attempts do not excuse a leader that works on.
+    watch.noteCommand(step(5600ms));
+    watch.noteCommand(step(5700ms));
+    QCOMPARE(watch.deadline(), at(7501ms));
+    watch.noteLine(done(6500ms));
+    QVERIFY(watch.isOver() && watch.result(at(7s), true).kind == Kind::OutlastsLease);
+}
+
+void ProgramPaceTest::aLongLeaseIsUndecided()
+{
+    WorkWatch faulty = watchOfLeader(60s);
+    faulty.noteLine(done(11s));
+    QVERIFY(faulty.isOver() && faulty.result(at(11s), false).kind == Kind::WorksOn);
+    QCOMPARE(faulty.result(at(11s), false).leaseLeft.count(), 60);
+
+    WorkWatch sound = watchOfLeader(60s);
+    sound.noteLine(done(1s));
+    sound.noteCommand(step(2s));
+    sound.noteCommand(step(3s));
+    QVERIFY(sound.result(sound.deadline(), false).kind == Kind::Settled);
 }
 
 QTEST_GUILESS_MAIN(ProgramPaceTest)
