@@ -96,7 +96,8 @@ bool mayHaveProblem(const LockRecord& record)
     const bool hasEvidence = !record.hasDeadline() || extras.evidence || extras.waiters > 0
         || (extras.rhythm && extras.rhythm->overdue > 0)
         || (extras.doubts
-            && (extras.doubts->isPolled() || extras.doubts->link == HolderLink::Gone || extras.doubts->usualHoldMs > 0))
+            && (extras.doubts->isPolled() || extras.doubts->link == HolderLink::Gone || extras.doubts->usualHoldMs > 0
+                || extras.doubts->hasInferredStop()))
         || isUnrenewed();
     return hasEvidence && record.state != LockState::Minority && (extras.evidence || !isPossible(record))
         && !isOnlySelected(record) && !isOwnHold(record);

@@ -315,6 +315,11 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
         return verdict.wasRenewed ? AssessmentText::tr("The holder is alive: it renewed the lock %1 ago.").arg(quiet)
                                   : AssessmentText::tr("The holder is alive: it checked its lock %1 ago.").arg(quiet);
     case Liveness::Silent:
+        if (verdict.hasInferredStop()) {
+            return AssessmentText::tr(
+                "The holder is silent: by the TTL, its renewals stopped about %1 ago. It may still be working.")
+                .arg(evidenceAgo(verdict.inferredStopAt, now));
+        }
         if ((verdict.haveRenewalsStopped || verdict.haveRenewalsPaused) && verdict.renewalInterval.count() > 0) {
             const QString stopped
                 = AssessmentText::tr("The holder is silent: it renewed the lock every %1, but stopped %2 ago.")

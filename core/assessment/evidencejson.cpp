@@ -105,6 +105,13 @@ template <typename Archive> void storedFields(Archive& field, ServerIdentity& se
     server.replication = parseReplicationState(state);
 }
 
+template <typename Archive> void storedFields(Archive& field, ClosedHost& host) { eachStoredClosedField(host, field); }
+
+template <typename Archive> void storedFields(Archive& field, ClosedConnections& closed)
+{
+    eachStoredClosedField(closed, field);
+}
+
 using PlacedEntry = std::pair<LockPlace, LedgerEntry>;
 
 template <typename Archive> void storedFields(Archive& field, PlacedEntry& placed)
@@ -146,6 +153,11 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("renewed", hold.wasRenewed);
     field("silent_after", hold.silentAfter);
     field("common_stop_at", hold.commonStopAt);
+    field("host_left_at", hold.hostLeftAt);
+    field("closed_after", hold.closedAfter);
+    // That nothing has closed during a hold is true only while the server is being listed.
+    if (std::is_const_v<Archive> || hold.closed.hostCount > 0 || (hold.closed.isComplete && hold.closed.isOfStop))
+        field("closed_connections", hold.closed);
     field("owner_seen_at", hold.ownerSeenAt);
     field("extended_by_others", hold.isExtendedByOthers);
     field("renewal_interval_ms", hold.renewalInterval);

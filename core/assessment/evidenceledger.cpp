@@ -3,6 +3,7 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/carriedevidence.h"
+#include "assessment/closedhosts.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holdage.h"
 #include "assessment/holderpods.h"
@@ -17,6 +18,7 @@
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
 #include "families/publictoken.h"
+#include "locks/evidence/connectionlog.h"
 #include "locks/evidence/contention.h"
 #include "locks/status/serverlineage.h"
 
@@ -113,6 +115,9 @@ void EvidenceLedger::takeStatus(WatchStatus& status)
     const auto servers
         = status.nodes | std::views::transform(&NodeStatus::identity) | std::ranges::to<QList<ServerIdentity>>();
     setServers(servers);
+    m_connections.clear();
+    for (const NodeStatus& node : std::as_const(status.nodes))
+        m_connections += node.connections;
     status.isEvidenceCapped = m_clock.now() < m_fullUntil;
 }
 
@@ -622,6 +627,20 @@ void EvidenceLedger::noteSilence(Tracked& entry, const LockRecord& record)
     }
 }
 
+bool EvidenceLedger::noteConnections(Tracked& entry, const LockRecord& lock)
+{
+    const std::shared_ptr<const ConnectionHistory> history = m_connections.value(lock.node);
+    if (!history || entry.id != lock.id || entry.tokenIds.isEmpty())
+        return false;
+
+    entry.listedAt = history->listedAt;
+    if (!noteClosedConnections(entry.hold, lock, *history, m_clock.now()))
+        return false;
+    entry.changedAt = m_clock.now();
+    ++m_changes;
+    return true;
+}
+
 void EvidenceLedger::decideCommonStops()
 {
     for (const QList<LockPlace> places = m_stops.decide(m_clock.now()); const LockPlace& place : places)
@@ -634,6 +653,8 @@ SharedLock EvidenceLedger::publish(const SharedLock& lock)
     const LockPlace place(lock->database, lock->key);
     const auto entry = m_entries.find(place);
     SharedLock result = entry == m_entries.end() ? lock : judged(lock);
+    if (entry != m_entries.end() && noteConnections(*entry, *result))
+        result = judged(lock);
     m_stops.take(*result, m_clock.now());
     if (entry == m_entries.end())
         return result;
@@ -765,8 +786,12 @@ bool EvidenceLedger::review(const Finder& find, qsizetype most)
             continue;
 
         const LockPlace& place = *listed;
-        const auto entry = m_entries.constFind(place);
-        if (publishedVerdict(*annotated(lock)) != entry->published || m_owners.seenAt(*lock) > entry->hold.ownerSeenAt)
+        const auto entry = m_entries.find(place);
+        const SharedLock known = annotated(lock);
+        const std::shared_ptr<const ConnectionHistory> history = m_connections.value(lock->node);
+        const bool hasNewListing = history && history->listedAt != entry->listedAt;
+        if ((hasNewListing && noteConnections(*entry, *known)) || publishedVerdict(*known) != entry->published
+            || m_owners.seenAt(*lock) > entry->hold.ownerSeenAt)
             m_news.insert(place);
     }
     return m_unreviewed.isEmpty();

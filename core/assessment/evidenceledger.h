@@ -90,12 +90,15 @@ private:
         std::shared_ptr<const HoldEvidence> ofTrace {}; ///< what that trace saw by itself, if `hold` is presumed
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
         bool wasComparedByWatch = false; ///< this process has set HoldEvidence::exceededUsualHold
+        SteadyTime listedAt = unknownTime; ///< the client list that `hold` was last compared with
     };
 
     void addHold(const TracedLock& lock, const TraceReport& report, const EvidenceMoment& end);
     void addMistakes(const TraceReport& report, SteadyTime end);
     void addEarlierHosts(const TracedLock& lock);
     void noteSilence(Tracked& entry, const LockRecord& record);
+    /// `lock` carries the evidence of `entry`. Returns whether that has changed.
+    bool noteConnections(Tracked& entry, const LockRecord& lock);
     void decideCommonStops();
     void noteEndings(const LockDelta& delta);
     void observe(const LockRecord& record);
@@ -129,6 +132,7 @@ private:
     const Clock& m_clock;
     LatestTrace m_trace;
     QList<ServerIdentity> m_servers;
+    QList<std::shared_ptr<const ConnectionHistory>> m_connections; ///< by node; each may be null
     LockAccount m_account;
     OwnerActivity m_owners;
     CommonStops m_stops;

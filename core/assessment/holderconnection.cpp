@@ -73,6 +73,18 @@ bool hasDisconnectedWithinPeriod(const LockRecord& record, const HoldFacts& fact
         && holder.closedAt - Milliseconds(holder.closedWithinMs) <= due;
 }
 
+bool hasHostLeft(const LockRecord& record, const HoldFacts& facts)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (evidence.hostLeftAt == unknownTime)
+        return false;
+
+    const bool wasRegular = facts.wasRenewed && facts.renewalInterval > 0ms && !facts.isLastSignEstimated;
+    const bool mayBeProxy = std::ranges::any_of(evidence.holders,
+        [&evidence](const TracedHolder& holder) { return sharesAddressWithWaiter(holder, evidence); });
+    return wasRegular && !mayBeProxy && facts.lastSign <= evidence.hostLeftAt + threshold::slack;
+}
+
 bool isHolderConnected(const LockRecord& record)
 {
     const HoldEvidence& evidence = evidenceIn(record);

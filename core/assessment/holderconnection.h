@@ -19,6 +19,10 @@ namespace lockscope {
 /// The same, if the connection closed before the next renewal was due, as that of a process that dies does.
 [[nodiscard]] bool hasDisconnectedWithinPeriod(const LockRecord& record, const HoldFacts& facts);
 
+/// Whether the holder renewed regularly, and its host has lost all its connections since then, unless a proxy or an
+/// idle timeout explains it.
+[[nodiscard]] bool hasHostLeft(const LockRecord& record, const HoldFacts& facts);
+
 /// Whether the connection that the token names is open, or a recent trace saw the holder's connection open.
 [[nodiscard]] bool isHolderConnected(const LockRecord& record);
 

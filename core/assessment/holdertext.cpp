@@ -38,6 +38,9 @@ QString tracedHostName(const LockRecord& lock)
 
 QString lastSignText(const Assessment& verdict)
 {
+    if (verdict.hasInferredStop())
+        return HolderWords::tr("by the TTL, renewals have stopped");
+
     const QString quiet = evidenceAgeText(verdict.quietFor);
     if (verdict.lastSign == unknownTime) {
         return verdict.liveness == Liveness::Silent ? HolderWords::tr("no sign for at least %1").arg(quiet)

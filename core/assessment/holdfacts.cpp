@@ -186,6 +186,27 @@ Liveness livenessBySigns(const HoldFacts& facts, const LockRecord& record, Stead
     return facts.quietFor >= expected || isOverdue ? Liveness::Silent : Liveness::Unknown;
 }
 
+/// For a holder that has missed no renewal by what was observed of this hold.
+void judgeByUsualRenewal(HoldFacts& facts, const LockRecord& record)
+{
+    const LockDoubts* doubts = record.extras->doubts.get();
+    if (!doubts || !doubts->hasInferredStop() || !record.hasDeadline())
+        return;
+
+    // The watch reviews a hold some time after it has changed.
+    const Milliseconds lease(doubts->usualLeaseMs);
+    const SteadyTime latest = doubts->inferredStopAt + 2 * threshold::slack;
+    if (record.deadline - lease > latest || facts.lastSign > latest || evidenceIn(record).isExtendedByOthers)
+        return;
+
+    facts.inferredStopAt = doubts->inferredStopAt;
+    facts.usualRenewalPeriod = Milliseconds(doubts->usualPeriodMs);
+    facts.liveness = Liveness::Silent;
+    // The TTL cannot confirm its own reading, so only a silence that was measured counts toward half of the lease.
+    facts.haveRenewalsStopped = facts.isAgeProven && !facts.isLastSignEstimated
+        && facts.quietFor > std::max(lease / 2, silenceOf(facts.usualRenewalPeriod));
+}
+
 /// The one decision about a holder's state.
 void judgeHolder(HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
@@ -199,7 +220,7 @@ void judgeHolder(HoldFacts& facts, const LockRecord& record, SteadyTime now)
 
     // A closed connection alone may belong to a pool. It counts only if no other connection continues to renew.
     const bool hasDied = (hasUsedHalfOfLease && hasDisconnectedByItself(record, facts))
-        || (isSilent && hasDisconnectedWithinPeriod(record, facts));
+        || (isSilent && (hasDisconnectedWithinPeriod(record, facts) || hasHostLeft(record, facts)));
     facts.haveRenewalsStopped = hasUsedHalfOfLease || facts.hasStoppedWithOthers() || hasDied;
 
     const bool hasVanished = hasHolderVanished(record, facts);
@@ -209,6 +230,8 @@ void judgeHolder(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     else
         facts.liveness = isSilent ? Liveness::Silent : livenessBySigns(facts, record, now);
     facts.haveRenewalsPaused = isSilent && !facts.haveRenewalsStopped && facts.liveness == Liveness::Silent;
+    if (!isSilent && facts.liveness != Liveness::Gone)
+        judgeByUsualRenewal(facts, record);
 }
 
 /// Whether the waiters in the evidence still count.

@@ -30,6 +30,10 @@ struct HoldFacts {
     bool isStopEarly = false; ///< the renewals have stopped, but more than half of the lease is left
     /// When this lock stopped together with others, as equal for all of them; else `unknownTime`.
     SteadyTime commonStopAt = unknownTime;
+    /// The last renewal according to the TTL and the habit of the lock's group, if the next ones are missing and no
+    /// observed rhythm says so; else `unknownTime`. This is only a lead, because the holder may use another TTL.
+    SteadyTime inferredStopAt = unknownTime;
+    Milliseconds usualRenewalPeriod { 0 }; ///< of the group; set with `inferredStopAt`
     bool expectsNoRenewal = false; ///< the lock has no TTL to renew, or its library does not renew locks by itself
     Milliseconds renewalInterval { 0 }; ///< 0: unknown
     /// Without a sign of the holder. A lower bound, unless `isLastSignEstimated` makes it an upper bound.
@@ -61,6 +65,12 @@ struct HoldFacts {
             || (liveness == Liveness::Unknown && lastSign != unknownTime && renewalInterval.count() > 0);
     }
     [[nodiscard]] bool hasStoppedWithOthers() const { return commonStopAt != unknownTime; }
+    [[nodiscard]] bool hasInferredStop() const { return inferredStopAt != unknownTime; }
+    /// Whether regular renewals are missing, however certain that is. No usual hold time excuses such a hold.
+    [[nodiscard]] bool hasMissedRenewals() const
+    {
+        return haveRenewalsStopped || haveRenewalsPaused || hasInferredStop();
+    }
     /// Whether every client that a trace saw tried once and gave up.
     [[nodiscard]] bool isOnlyRefused() const { return isContended && waiting == 0; }
 };

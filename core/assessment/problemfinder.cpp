@@ -650,8 +650,10 @@ std::vector<AssessedLock> assessCandidates(const std::deque<Candidate>& unlisted
 
 void addExaminedServers(ProblemReport& diagnosis, const WatchStatus& status)
 {
-    for (const NodeStatus& node : status.nodes)
+    for (const NodeStatus& node : status.nodes) {
         diagnosis.nodes += node.name;
+        diagnosis.connections += node.connections;
+    }
     diagnosis.servers = addressedServers(status);
     diagnosis.databases = status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases;
 }

@@ -13,6 +13,7 @@
 
 namespace lockscope {
 
+struct ConnectionHistory;
 struct RecordedIncident;
 
 /// The measured values of a problem that is not about a current hold. Each rule sets only its own.
@@ -130,6 +131,7 @@ struct ProblemReport {
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths
     QList<ServerIdentity> servers; ///< the same nodes
+    QList<std::shared_ptr<const ConnectionHistory>> connections {}; ///< of the same nodes; each may be null
     QList<qint32> databases; ///< that were examined; empty if unknown
     quint64 lockCount = 0;
     quint64 possibleLocks = 0; ///< keys with mixed evidence, which no rule judges

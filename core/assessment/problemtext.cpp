@@ -2,6 +2,7 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/closedhosts.h"
 #include "assessment/pooledkeys.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/rules/periodrules.h"
@@ -309,7 +310,10 @@ QStringList problemEvidence(const Problem& problem, SteadyTime now)
     const LockRecord& lock = *problem.locks.front();
     const qsizetype findings = lock.extras->evidence ? lock.extras->evidence->findings.size() : 0;
     // Each finding is a problem of its own.
-    return texts + evidenceTexts(lock, problem.verdict, now).mid(findings);
+    texts += evidenceTexts(lock, problem.verdict, now).mid(findings);
+    if (const QString closed = closedConnectionsText(closedConnectionsOf(problem.locks, now)); !closed.isEmpty())
+        texts += closed;
+    return texts;
 }
 
 } // namespace lockscope

@@ -103,6 +103,8 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
 
 QString rhythmText(const LockRecord& record, SteadyTime now)
 {
+    if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->hasInferredStop())
+        return SuspicionText::tr("by the TTL, stopped renewing about %1 ago").arg(ago(doubts->inferredStopAt, now));
     if (!record.extras->rhythm && certainHabitsOf(record).renewal == Renewal::Manual)
         return SuspicionText::tr("the library does not renew this lock by itself");
     if (!record.extras->rhythm)

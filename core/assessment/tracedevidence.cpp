@@ -223,6 +223,11 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
     later.silentAfter = std::max(later.silentAfter, earlier.silentAfter);
     later.commonStopAt = std::max(later.commonStopAt, earlier.commonStopAt);
+    later.hostLeftAt = std::max(later.hostLeftAt, earlier.hostLeftAt);
+    if (!later.closed.isKnown()) {
+        later.closed = earlier.closed;
+        later.closedAfter = earlier.closedAfter;
+    }
     keepEarlierSignOfLife(later, earlier);
     return later;
 }

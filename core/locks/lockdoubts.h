@@ -45,6 +45,11 @@ struct LockDoubts {
     quint8 holdFactorLog2 = 0; ///< how many times it doubles that, rounded down
     QByteArray pattern; ///< the names that were compared
 
+    /// The last renewal according to the TTL, if the lock has since missed renewals that its group usually makes.
+    SteadyTime inferredStopAt {};
+    quint32 usualPeriodMs = 0; ///< of the group's renewals; 0 unless `inferredStopAt` is set
+    quint32 usualLeaseMs = 0; ///< the TTL that they set; likewise
+
     /// Polling: other clients keep accessing the key while its value and deadline do not change, as waiters do when
     /// they retry. Both times are cleared when the accesses stop or the hold ends. Only `polledSince` is cleared when
     /// the accesses can no longer be observed.
@@ -53,6 +58,7 @@ struct LockDoubts {
     /// The watch has checked this hold for long enough to tell whether it is polled. False means unknown, not "no".
     bool isPollingKnown = false;
 
+    [[nodiscard]] bool hasInferredStop() const { return usualPeriodMs > 0; }
     [[nodiscard]] bool isPolled() const { return polledSince != SteadyTime {}; }
     /// The lock was polled, and the watch cannot tell whether it still is.
     [[nodiscard]] bool isPollingUnobserved() const { return !isPolled() && lastPolled != SteadyTime {}; }
@@ -67,7 +73,7 @@ struct LockDoubts {
     [[nodiscard]] bool isEmpty() const
     {
         return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown && !isPolled() && !isPollingKnown
-            && !isPollingUnobserved() && !isLinkUnobserved() && job == JobState::Unknown;
+            && !isPollingUnobserved() && !isLinkUnobserved() && job == JobState::Unknown && !hasInferredStop();
     }
     friend bool operator==(const LockDoubts&, const LockDoubts&) = default;
 };

@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/card/lockcard.h"
+#include "assessment/closedhosts.h"
 #include "assessment/holdertext.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
@@ -116,9 +117,7 @@ QString problemRowExplanation(const ProblemCells& cells, const LockCard& card)
     return joinedProblemCells(lines, u"\n");
 }
 
-} // namespace
-
-QString problemSentence(const Problem& problem, const CardContext& context)
+QString sentenceOfProblemItself(const Problem& problem, const CardContext& context)
 {
     constexpr int longestKey = 120;
     if (QString sentence = stoppedHolderSentence(problem, context); !sentence.isEmpty())
@@ -140,6 +139,16 @@ QString problemSentence(const Problem& problem, const CardContext& context)
     const QString sentence = problem.keys.size() == 1 ? ProblemCellText::tr("%1 looks stuck: %2.")
                                                       : ProblemCellText::tr("%1 look stuck: %2.");
     return sentence.arg(subject, datedProblemPhrase(problem, report));
+}
+
+} // namespace
+
+QString problemSentence(const Problem& problem, const CardContext& context)
+{
+    const bool isStuck = problem.isAboutCurrentHolds() && problem.kind != ProblemKind::Deadlock;
+    return withClosedConnections(sentenceOfProblemItself(problem, context),
+        isStuck ? closedConnectionsOf(problem.locks, context.now, context.report) : ClosedConnections(),
+        context.disclosure != Disclosure::Nothing);
 }
 
 QString leadSentence(const GroupSummary& lead, const ProblemReport& report)
@@ -164,7 +173,9 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
         cells.row.who = card.verdict;
     }
 
-    cells.sentence = row.problem ? problemSentence(*row.problem, context) : leadSentence(*row.lead, *context.report);
+    cells.sentence = row.problem ? problemSentence(*row.problem, context)
+                                 : withClosedConnections(leadSentence(*row.lead, *context.report),
+                                     row.lead->lead.closed, context.disclosure != Disclosure::Nothing);
     setProblemButton(cells, row, card, canTrace);
     cells.explanation = problemRowExplanation(cells, card);
     return cells;

@@ -89,6 +89,13 @@ template <typename Field> void eachIncidentField(ExpiryRecord& expiries, Field& 
     field("most_releases_between", expiries.mostReleasesBetween);
 }
 
+template <typename Field> void eachIncidentField(ClosedHost& host, Field& field) { eachStoredClosedField(host, field); }
+
+template <typename Field> void eachIncidentField(ClosedConnections& closed, Field& field)
+{
+    eachStoredClosedField(closed, field);
+}
+
 /// Files from before the field `resolution` closed an incident in the same way whether or not its end was seen.
 Resolution impliedResolutionOf(const RecordedIncident& incident)
 {
@@ -116,6 +123,8 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("contended", incident.wasContended);
     field("unconfirmed", incident.isUnconfirmed);
     field("waiter_clients", incident.waiterClients);
+    if (std::is_const_v<Field> || incident.closed.isKnown())
+        field("closed_connections", incident.closed);
     field("loss", storedName(incident.loss, lossCauseName, int(LossCause::Flush) + 1));
     field("alerts", incident.alerts);
     field("alert_only", incident.isAlertOnly);

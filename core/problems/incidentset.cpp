@@ -63,6 +63,8 @@ void addEarlierKnowledge(RecordedIncident& later, const RecordedIncident& earlie
         later.isWaiterCountExact = earlier.isWaiterCountExact;
         later.waiterClients = earlier.waiterClients;
     }
+    if (!later.closed.isKnown())
+        later.closed = earlier.closed;
     later.wasContended = later.wasContended || earlier.wasContended;
     if (earlier.story.value(0).isTraced && !later.story.value(0).isTraced)
         later.story = earlier.story;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/incidentvalues.h"
 
+#include "assessment/closedhosts.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
@@ -11,6 +12,19 @@
 #include <algorithm>
 
 namespace lockscope {
+
+namespace {
+
+/// When evidence was last attached to one of the problem's locks.
+SteadyTime latestReviewOf(const Problem& problem)
+{
+    SteadyTime latest {};
+    for (const SharedLock& lock : problem.locks)
+        latest = std::max({ latest, lock->verifiedAt, evidenceIn(*lock).reviewedAt });
+    return latest;
+}
+
+} // namespace
 
 QString fingerprintOfHold(const LockRecord& lock) { return PublicToken(lock).shownFingerprint().mid(1); }
 
@@ -72,6 +86,10 @@ void addProblemMeasurements(RecordedIncident& incident, const Problem& problem, 
 
     if (problem.isAboutCurrentHolds())
         incident.heldMs = std::max<qint64>(incident.heldMs, problem.verdict.heldFor.count());
+    // The last locks of a stop expire one by one, and must not take the hosts of the others with them.
+    if (const ClosedConnections closed = closedConnectionsOf(problem.locks, latestReviewOf(problem)); closed.isKnown()
+        && (closed.isOfStop != incident.closed.isOfStop || closed.hostCount >= incident.closed.hostCount))
+        incident.closed = closed;
     if (problem.finding && !problem.finding->story.isEmpty())
         incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
 }

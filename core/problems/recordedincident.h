@@ -51,6 +51,7 @@ struct RecordedIncident {
     bool wasContended = false; ///< clients waited, even if their number is unknown
     bool isUnconfirmed = false; ///< isBlockingUnconfirmed() was true whenever clients waited
     QList<TracedClient> waiterClients;
+    ClosedConnections closed {}; ///< as last known
     LossCause loss = LossCause::None; ///< if the server dropped the locks
     QStringList alerts; ///< the names of the alert rules that fired for it
     bool isAlertOnly = false; ///< no rule of a diagnosis has agreed; only an alert stands for the incident

@@ -123,6 +123,8 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     json.field("idle_s", record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
     json.field("renewals", record.renewals);
     writeRhythm(json, record.extras->rhythm.get(), now);
+    if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->hasInferredStop())
+        json.timeField("estimated_last_renewal", now.wallOf(doubts->inferredStopAt));
 }
 
 void writeSuspicions(JsonWriter& json, const LockRecord& record, const JsonInstant& now)

@@ -55,6 +55,7 @@ void HolderWatch::stop()
     m_timer.stop();
     m_listing->askedAt.reset(); // what was asked on this link is not answered any more
     // What the link hid from us is no absence.
+    m_listing->connections.interrupt();
     for (Join& join : m_joins)
         join.misses = 0;
 }
@@ -98,6 +99,8 @@ void HolderWatch::askForList()
             self->answer(ClientEvidence::Available, reply->bytes());
         else if (isRefusal(reply.error()))
             self->answer(ClientEvidence::Refused);
+        else
+            self->m_listing->connections.interrupt();
     });
 }
 
@@ -107,23 +110,31 @@ void HolderWatch::askForTimeout()
     if (std::exchange(m_hasAskedForTimeout, true))
         return;
     m_connection.send({ "CONFIG", "GET", "timeout" }, [self = QPointer(this)](const Result<ReplyView>& reply) {
-        if (self)
-            self->m_timeoutSeconds = reply && reply->size() == 2 ? reply->at(1).toByteArray().toLongLong() : -1;
+        if (!self)
+            return;
+        self->m_timeoutSeconds = reply && reply->size() == 2 ? reply->at(1).toByteArray().toLongLong() : -1;
+        self->m_listing->connections.setIdleTimeout(self->m_timeoutSeconds);
     });
 }
 
 void HolderWatch::answer(ClientEvidence evidence, QByteArrayView list)
 {
-    *m_listing = {};
+    std::vector<ServerClient> clients = parseClientList(list);
+    m_listing->askedAt.reset();
     m_listing->evidence = evidence;
     m_listing->answeredAt = m_clock.now();
     m_listing->rest = Milliseconds(list.size() / bytesPerMs);
-    if (evidence == ClientEvidence::Available) {
-        const std::vector<ServerClient> clients = parseClientList(list);
-        m_listing->clients = std::make_shared<const ClientIndex>(clients);
-        m_listing->areWritesPaused = std::ranges::any_of(clients, &ServerClient::isPaused);
-    }
+    m_listing->clients = evidence == ClientEvidence::Available ? std::make_shared<const ClientIndex>(clients) : nullptr;
+    m_listing->areWritesPaused = std::ranges::any_of(clients, &ServerClient::isPaused);
+
+    ConnectionLog& connections = m_listing->connections;
+    const bool isNews
+        = connections.take(std::move(clients), m_listing->answeredAt, m_clock.wallNow().toMSecsSinceEpoch());
+    if (connections.hasHostJustLeft())
+        askForTimeout();
     read();
+    if (isNews)
+        Q_EMIT changed();
 }
 
 void HolderWatch::read()

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/evidence/clientlist.h"
+#include "locks/evidence/connectionlog.h"
 #include "locks/status/watchstatus.h"
 #include "redis/link/connection.h"
 #include "watch/load/loadbudget.h"
@@ -24,6 +24,7 @@ struct ClientListing {
     Milliseconds rest { 0 }; ///< until the next question, for the sake of the server
     SteadyTime answeredAt {};
     std::optional<SteadyTime> askedAt; ///< an answer is awaited
+    ConnectionLog connections; ///< compares the successive answers
 };
 
 /// Looks whether the connections that tokens name are still there: one CLIENT LIST every few seconds, the rarer the
@@ -41,6 +42,11 @@ public:
     void start();
     void stop();
     [[nodiscard]] ClientEvidence evidence() const { return m_evidence; }
+    /// Of the whole server; never null.
+    [[nodiscard]] std::shared_ptr<const ConnectionHistory> connections() const
+    {
+        return m_listing->connections.history();
+    }
 
 Q_SIGNALS:
     void changed(); ///< the tracker knows something new

@@ -659,6 +659,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.budgetKeysPerSecond = m_verifier.budget().keysPerSecond();
     status.budgetBytesPerSecond = m_verifier.budget().bytesPerSecond();
     status.clientEvidence = m_verifier.clientEvidence();
+    status.connections = m_verifier.connections();
     status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possibleCount();

@@ -259,7 +259,7 @@ void JsonFieldsTest::describedFieldsArePrinted_data()
     row("diagnose", "actions incidents timeline");
     row("history", "announced origin overlap restorer token_prefix");
     row("list-at", "filters");
-    row("lock", "token_fingerprint token_prefix");
+    row("lock", "estimated_last_renewal token_fingerprint token_prefix");
     row("problem", "origin remembered");
     row("watch", "announcement count ended forced_by loss others_remain token_fingerprint total unread verdict");
 }

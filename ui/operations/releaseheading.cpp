@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaseheading.h"
 
+#include "assessment/closedhosts.h"
 #include "base/text/bytetext.h"
+#include "common/presentation.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -62,6 +64,9 @@ QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
     // A hold that was only written has its own message.
     if (const qsizetype changed = tally.changed - review.unconfirmedWrites().size(); changed > 0)
         parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(changed));
+    if (const QString closed = closedConnectionsText(review.holders().closedConnections(), !Presentation::isOn());
+        !closed.isEmpty())
+        parts += closed;
     return parts.join(QStringLiteral(" · "));
 }
 

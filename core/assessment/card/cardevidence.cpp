@@ -111,7 +111,10 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
     // The deadline is a part of the token.
     if (context.disclosure == Disclosure::Tokens)
         lines += { CardWords::tr("Deadline"), storedDeadlineText(lock) };
-    if (verdict.renewalInterval.count() > 0) {
+    if (verdict.hasInferredStop()) {
+        lines += { CardWords::tr("Renewals"),
+            CardWords::tr("usually every %1 for similar locks").arg(durationText(verdict.usualRenewalPeriod)), true };
+    } else if (verdict.renewalInterval.count() > 0) {
         const bool areMissing = verdict.haveRenewalsStopped || verdict.haveRenewalsPaused;
         const QString every = areMissing ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");
         const Milliseconds interval = verdict.renewalInterval;

@@ -82,9 +82,14 @@ QString signOfLifeNote(const JudgedHold& hold)
     return (verdict.wasRenewed ? CardWords::tr("renewed %1 ago") : CardWords::tr("last active %1 ago")).arg(quiet);
 }
 
-QString silenceNote(const JudgedHold& hold)
+QString silenceNote(const JudgedHold& hold, SteadyTime now)
 {
     const Assessment& verdict = hold.verdict;
+    if (verdict.hasInferredStop()) {
+        return CardWords::tr("by the TTL, stopped renewing about %1 ago")
+            .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(now - verdict.inferredStopAt)));
+    }
+
     const QString sign = signOfLifeNote(hold);
     if (!verdict.haveRenewalsStopped)
         return joinedCardNotes({ CardWords::tr("silent"), sign });
@@ -111,7 +116,7 @@ QString connectionNote(const JudgedHold& hold, const SuppliedFacts& supplied)
     return isProbable ? CardWords::tr("probably connected") : CardWords::tr("connected");
 }
 
-void addHolderStatus(CardValue& value, const JudgedHold& hold, const SuppliedFacts& supplied)
+void addHolderStatus(CardValue& value, const JudgedHold& hold, const SuppliedFacts& supplied, SteadyTime now)
 {
     const Assessment& verdict = hold.verdict;
     if (hold.lock->state == LockState::Stale)
@@ -127,7 +132,7 @@ void addHolderStatus(CardValue& value, const JudgedHold& hold, const SuppliedFac
         value.noteTone = CardTone::Critical;
     } else if (verdict.liveness == Liveness::Silent) {
         value.note = joinedCardNotes(
-            { connectionNote(hold, supplied), silenceNote(hold), CardWords::tr("may still be working") });
+            { connectionNote(hold, supplied), silenceNote(hold, now), CardWords::tr("may still be working") });
         value.noteTone = verdict.isWarning() ? CardTone::Warning : CardTone::Muted;
     } else {
         value.note = joinedCardNotes({ connectionNote(hold, supplied), signOfLifeNote(hold) });
@@ -317,7 +322,7 @@ CardValue holderValue(std::span<const JudgedHold> holds, const CardContext& cont
     };
     // The sign of one reader or permit says nothing about the others.
     if (holderCountOf(*first.lock) <= 1 && std::ranges::all_of(holds, isLikeFirst))
-        addHolderStatus(value, first, context.supplied);
+        addHolderStatus(value, first, context.supplied, context.now);
     value.observedAgo = unconfirmedFor(*first.lock, context.now);
     return value;
 }

@@ -10,6 +10,7 @@
 #include "assessment/card/cardwords.h"
 #include "assessment/card/groupsubject.h"
 #include "assessment/card/lockverdict.h"
+#include "assessment/closedhosts.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/results/sameproblem.h"
@@ -71,6 +72,12 @@ void addFieldToSubject(LockCard& card, const LockRecord& lock)
         card.subject = QStringLiteral("%1 (%2)").arg(card.subject, field);
 }
 
+void addClosedConnections(LockCard& card, const ClosedConnections& closed, const CardContext& context)
+{
+    if (const QString text = closedConnectionsText(closed, context.disclosure != Disclosure::Nothing); !text.isEmpty())
+        card.evidence += sentenceEvidence(text, true);
+}
+
 /// `counted` has the waiters of all holds together.
 void describeHolds(
     LockCard& card, std::span<const JudgedHold> holds, const HoldFacts& counted, const CardContext& context)
@@ -97,6 +104,11 @@ void describeHolds(
         const QList<CardEvidence> shared = other == 0 ? card.evidence : holdEvidence(holds[other], context);
         card.evidence.removeIf([&shared](const CardEvidence& line) { return !shared.contains(line); });
     }
+
+    std::vector<const LockRecord*> locks(holds.size());
+    std::ranges::transform(holds, locks.begin(), &JudgedHold::lock);
+    if (!context.isOwn)
+        addClosedConnections(card, closedConnectionsOf(locks, context.now, context.report), context);
 
     if (const HoldEvidence& evidence = evidenceIn(*first.lock); evidence.isTraced()) {
         const auto ago = std::chrono::duration_cast<Milliseconds>(context.now - evidence.tracedUntil);
@@ -482,6 +494,7 @@ LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardCo
             card.evidence.prepend({ CardWords::tr("Job"), lead.lead.name, true });
     } else {
         card.reason = text.facts;
+        addClosedConnections(card, lead.lead.closed, context);
     }
     card.evidence += context.supplied.evidence;
     card.evidence.append({ CardWords::tr("However"), text.innocent });

@@ -43,8 +43,10 @@ LockVerdict lockVerdictOf(const LockRecord& lock)
 
     const std::vector<Suspicion> suspicions = stuckScore(lock) > 0 ? suspicionsOf(lock) : std::vector<Suspicion>();
     if (suspicions.empty()) {
-        const bool isSilent
-            = mayHaveProblem(lock) && (lock.extras->rhythm || lock.extras->evidence) && assess(lock).haveRenewalsPaused;
+        const bool mayMissRenewals = lock.extras->rhythm || lock.extras->evidence
+            || (lock.extras->doubts && lock.extras->doubts->hasInferredStop());
+        const Assessment verdict = mayMissRenewals && mayHaveProblem(lock) ? assess(lock) : Assessment();
+        const bool isSilent = verdict.haveRenewalsPaused || verdict.hasInferredStop();
         return { isSilent ? CardWords::tr("silent") : CardWords::tr("held"), CardTone::Plain };
     }
 

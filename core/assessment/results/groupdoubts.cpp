@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/groupdoubts.h"
 
+#include "assessment/closedhosts.h"
 #include "assessment/holdage.h"
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/results/groupresults.h"
@@ -331,7 +332,7 @@ Milliseconds youngestOpenHold(const LockRecord& lock)
 /// the lease is left, but it is no sign of progress either.
 bool haveRenewalsPaused(const LockRecord& lock, const HoldFacts& facts)
 {
-    if (facts.haveRenewalsPaused)
+    if (facts.haveRenewalsPaused || facts.hasInferredStop())
         return true;
     if (facts.liveness != Liveness::Unknown || !facts.mayStillRenew() || !facts.wasRenewed || facts.isLastSignEstimated
         || !lock.hasDeadline() || isHeartbeat(lock))
@@ -400,6 +401,10 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
     lead.cause = isOverdue  ? LeadCause::RenewalOverdue
         : facts.isContended ? LeadCause::RefusingHold
                             : LeadCause::SilentHold;
+    if (facts.hasInferredStop()) {
+        lead.durationMs = std::chrono::duration_cast<Milliseconds>(now - facts.inferredStopAt).count();
+        lead.inferredPeriodMs = facts.usualRenewalPeriod.count();
+    }
     return lead;
 }
 
@@ -410,8 +415,9 @@ bool mayBeOpenHold(const LockRecord& lock, SteadyTime now)
         || lock.surelyHeldFor(now) >= youngestOpenHold(lock);
 }
 
-MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
+MaybeDoubt openHoldDoubt(const GroupCase& group, const ProblemReport& report)
 {
+    const SteadyTime now = report.takenAt;
     std::vector<std::pair<Lead, const LockRecord*>> open;
     QSet<QByteArray> hashes;
     for (const LockRecord* lock : group.holds) {
@@ -433,8 +439,18 @@ MaybeDoubt openHoldDoubt(const GroupCase& group, SteadyTime now)
     doubt.lead.count = std::ssize(open);
     if (doubt.lead.cause == LeadCause::SilentHold && doubt.lead.count > threshold::fewOpenHolds)
         doubt.lead.cause = LeadCause::ManySilentHolds;
-    for (const auto& hold : listed)
-        doubt.keys += hold.second->key;
+    std::vector<const LockRecord*> alike;
+    for (const auto& [lead, lock] : listed) {
+        doubt.keys += lock->key;
+        if (lead.cause == open.front().first.cause)
+            alike.push_back(lock);
+    }
+    doubt.lead.closed = closedConnectionsOf(alike, now, &report);
+    if (doubt.lead.inferredPeriodMs > 0) {
+        doubt.lead.count
+            = std::ranges::count_if(open, [](const auto& hold) { return hold.first.inferredPeriodMs > 0; });
+        doubt.lead.lastMs = report.takenAtMs - doubt.lead.durationMs;
+    }
     return doubt;
 }
 
@@ -639,7 +655,7 @@ std::optional<GroupDoubt> doubtAbout(
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
     for (const MaybeDoubt& doubt :
         { failingDoubt(group), unservedDoubt(group, report), unbalancedDoubt(group, report), earlyReleaseDoubt(group),
-            stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report.takenAt),
+            stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report),
             possibleLockDoubt(group, report.takenAt), renewedHoldDoubt(group, report) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/closedconnections.h"
 #include "locks/evidence/shownhold.h"
 
 #include <QByteArray>
@@ -76,6 +77,9 @@ struct Lead {
     bool isOfCrowd = false; ///< PossibleLock: the key stands for many with similar names
     HoldFault holdFault = HoldFault::None; ///< Expiries: of the traced hold that is shown
     bool isPooled = false; ///< Expiries: the lead of a similar name counts these too
+    /// RenewalOverdue: the group's renewal period, if only the TTL shows the stop; `lastMs` is then the last renewal.
+    qint64 inferredPeriodMs = 0;
+    ClosedConnections closed {}; ///< open holds: see closedConnectionsOf()
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not
     qint64 stoppedGroups = 0; ///< their number, in the one lead that stands for all of them; else 0

@@ -212,6 +212,21 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
     return facts.join(u' ');
 }
 
+LeadText inferredStopLeadText(const Lead& lead, const QByteArray& key)
+{
+    QStringList facts;
+    if (lead.count > 1) {
+        facts
+            += LeadWords::tr("At least %n locks are no longer renewed, including %1.", nullptr, pluralCount(lead.count))
+                   .arg(displayText(key));
+    }
+    facts += LeadWords::tr("By its TTL, the lock was last renewed at about %1. Similar locks are renewed every %2.")
+                 .arg(wallSecondText(lead.lastMs), durationText(Milliseconds(lead.inferredPeriodMs)));
+    return { {}, facts.join(u' '),
+        LeadWords::tr("The holder may be paused, or may use a shorter TTL than similar locks."),
+        LeadWords::tr("Check whether that job is running.") };
+}
+
 LeadText nobodyServedLeadText(const Lead& lead)
 {
     return { {},
@@ -226,6 +241,8 @@ LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
 {
     if (lead.cause == LeadCause::NobodyServed)
         return nobodyServedLeadText(lead);
+    if (lead.inferredPeriodMs > 0)
+        return inferredStopLeadText(lead, key);
 
     LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
         LeadWords::tr("Check whether that job is running.") };

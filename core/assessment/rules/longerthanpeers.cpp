@@ -11,7 +11,7 @@ std::optional<RuleFinding> longerThanPeers(const Hold& hold)
     const HoldFacts& facts = hold.facts;
     const bool isOutlier = hold.length() == HoldLength::LongerThanPeers || hold.role.usualHold.count() > 0;
     const bool isQuiet = facts.lastSign == unknownTime && facts.quietFor >= threshold::blockingHold;
-    if (!isOutlier || !isQuiet || isLongHoldNormal(hold))
+    if (!isOutlier || !isQuiet || (facts.hasInferredStop() && hold.fitsDeclaredHold()) || isLongHoldNormal(hold))
         return {};
     return RuleFinding { Rule::LongerThanPeers, TraceSeverity::Warning };
 }

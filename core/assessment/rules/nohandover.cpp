@@ -24,6 +24,9 @@ bool isTakenInTurns(const Hold& hold)
 
 bool isUsualHold(const Hold& hold)
 {
+    if (hold.facts.hasMissedRenewals())
+        return false;
+
     const HoldEvidence& evidence = hold.evidence();
     // Refused clients lose nothing by a hold as long as others that ended normally. Waiting clients would.
     const bool hasPeers = (hold.facts.isOnlyRefused() || isTakenInTurns(hold)) && !habitsOf(hold.record).mixesJobs;

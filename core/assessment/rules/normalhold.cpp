@@ -36,8 +36,8 @@ bool isLongHoldNormal(const Hold& hold)
     if (jobStateOf(hold.record) == JobState::Missing)
         return false;
     // The holder of a queued job's lock is whichever process runs the job later.
-    if (hold.role.role != LockRole::QueuedJob && hold.role.role != LockRole::Throttle
-        && (facts.liveness == Liveness::Gone || facts.haveRenewalsStopped))
+    const bool needsHolder = hold.role.role != LockRole::QueuedJob && hold.role.role != LockRole::Throttle;
+    if (needsHolder && (facts.liveness == Liveness::Gone || facts.haveRenewalsStopped))
         return false;
     const std::optional<qint64> deadlineMs = hold.record.hasDeadline() ? std::nullopt : storedDeadlineMs(hold.record);
     const bool isValidByValue = deadlineMs && *deadlineMs > QDateTime::currentMSecsSinceEpoch();
@@ -45,7 +45,7 @@ bool isLongHoldNormal(const Hold& hold)
     if (hold.role.role == LockRole::Leader)
         return !hasLeaderMissedRenewal(hold);
     if (hold.role.usualHold.count() > 0)
-        return std::max(facts.heldFor, facts.estimatedAge) <= threshold::unusualHoldFactor * hold.role.usualHold;
+        return hold.fitsDeclaredHold() && !(needsHolder && facts.hasMissedRenewals());
     switch (hold.role.role) {
     case LockRole::Schedule:
         return isValidByValue || (willExpire && hold.length() != HoldLength::LongerThanPeers);

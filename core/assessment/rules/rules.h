@@ -23,6 +23,12 @@ struct Hold {
     {
         return record.extras->doubts ? record.extras->doubts->holdLength() : HoldLength::Unknown;
     }
+    /// False if no hold time is declared.
+    [[nodiscard]] bool fitsDeclaredHold() const
+    {
+        return role.usualHold.count() > 0
+            && std::max(facts.heldFor, facts.estimatedAge) <= threshold::unusualHoldFactor * role.usualHold;
+    }
     /// Whether threads wait for a hold that is far longer than the leases that its group is seen to let expire.
     [[nodiscard]] bool outlastsExpiringPeers() const
     {

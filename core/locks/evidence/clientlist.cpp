@@ -81,6 +81,12 @@ bool ServerClient::isPaused() const
             || command.contains("set") || command == "getex" || command == "exec");
 }
 
+bool isLockscopeClientName(const QByteArray& name)
+{
+    return (name == "lockscope" || name.startsWith("lockscope-")) && name != "lockscope-lab"
+        && name != "lockscope-demo";
+}
+
 std::vector<ServerClient> parseClientList(QByteArrayView list)
 {
     std::vector<ServerClient> clients;

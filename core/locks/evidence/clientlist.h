@@ -27,6 +27,8 @@ struct ServerClient {
 };
 /// Before the processName() in the name of a connection by which Lockscope takes locks of its own.
 inline constexpr QByteArrayView ownClientPrefix = "lockscope-operations/";
+/// Whether a connection with this name only observes. The stress lab and the demo act as applications.
+[[nodiscard]] bool isLockscopeClientName(const QByteArray& name);
 /// One line a client, `key=value` words; what cannot be read is left out.
 [[nodiscard]] std::vector<ServerClient> parseClientList(QByteArrayView list);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/closedconnections.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/lockrecord.h"
 
@@ -41,6 +42,10 @@ struct HoldEvidence {
     // Each of these two applies only while the holder has given no later sign.
     SteadyTime silentAfter = unknownTime; ///< the renewal after which the holder missed too many; see silenceOf()
     SteadyTime commonStopAt = unknownTime; ///< the last renewal of the locks that stopped together; see CommonStops
+    /// When the holder's observed host lost its last connection; see ConnectionHistory::departureOf().
+    SteadyTime hostLeftAt = unknownTime;
+    ClosedConnections closed {}; ///< read it with closedConnectionsOf(), which checks that it still applies
+    SteadyTime closedAfter = unknownTime; ///< the last renewal that `closed` is about
     /// When the process that the token names last acquired another lock. The thread of this hold may still have ended.
     SteadyTime ownerSeenAt = unknownTime;
     /// When that process last renewed another lock, if it did so after this one had missed a renewal. Not stored.

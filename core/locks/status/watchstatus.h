@@ -14,9 +14,12 @@
 #include <QMap>
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 
 namespace lockscope {
+
+struct ConnectionHistory;
 
 enum class LinkState : quint8 { Connecting, Ready, Lost, Closed };
 
@@ -122,6 +125,7 @@ struct ServerStatus {
     /// takes no writes at present. The worst first; diagnose() has the texts.
     QList<Error> troubles;
     ErrorCounts errors; ///< of one server
+    std::shared_ptr<const ConnectionHistory> connections; ///< of one server; may be null
     ListenMode listening = ListenMode::None;
     /// Set while the watch polls because the server has no memory for a subscriber's buffer.
     std::optional<MemoryShortage> memoryShortage;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/batchholders.h"
 
+#include "assessment/closedhosts.h"
 #include "assessment/commoncause.h"
 #include "assessment/holderconnection.h"
 #include "assessment/holdertext.h"
@@ -245,7 +246,8 @@ ReleaseRisk BatchHolders::presentRiskAt(qsizetype index) const
         return ReleaseRisk::LiveHolder;
     if (isConnected(index))
         return ReleaseRisk::Connected;
-    return lock.verdict.mayStillRenew() ? ReleaseRisk::PausedRenewals : ReleaseRisk::None;
+    return lock.verdict.mayStillRenew() || lock.verdict.hasInferredStop() ? ReleaseRisk::PausedRenewals
+                                                                          : ReleaseRisk::None;
 }
 
 void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk)
@@ -255,6 +257,18 @@ void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, 
     m_locks[index].risk = risk;
     if (!candidate.isExclusionChosen)
         candidate.excluded = true;
+}
+
+ClosedConnections BatchHolders::closedConnections() const
+{
+    const auto hasStopped = [](const Lock& lock) { return lock.verdict.hasMissedRenewals(); };
+    const bool hasStoppedLock = std::ranges::any_of(m_locks, hasStopped);
+    std::vector<const LockRecord*> holds;
+    for (const Lock& lock : m_locks) {
+        if (lock.hold && (hasStoppedLock ? hasStopped(lock) : lock.verdict.liveness != Liveness::Alive))
+            holds.push_back(&*lock.hold);
+    }
+    return closedConnectionsOf(holds, SystemClock::instance().now());
 }
 
 QString BatchHolders::evidenceOf(const HolderGroup& group) const

@@ -51,6 +51,8 @@ public:
     [[nodiscard]] Liveness stateAt(qsizetype index) const;
     /// Why the lock was unchecked; None if it was not, or only by the operator.
     [[nodiscard]] ReleaseRisk riskAt(qsizetype index) const { return m_locks.at(index).risk; }
+    /// For the holders whose renewals are missing, or else for all. It has no influence on what is checked.
+    [[nodiscard]] ClosedConnections closedConnections() const;
 
 private:
     struct Lock {

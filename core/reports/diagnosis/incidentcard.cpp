@@ -2,7 +2,9 @@
 #include "reports/diagnosis/incidentcard.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/card/cardevidence.h"
 #include "assessment/card/groupsubject.h"
+#include "assessment/closedhosts.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/storytext.h"
@@ -208,6 +210,9 @@ LockCard storedIncidentCard(const RecordedIncident& incident, const CardContext&
     addStoredFacts(stored, incident, context.disclosure);
     if (context.disclosure != Disclosure::Nothing)
         addStoredClients(stored, incident);
+    if (incident.closed.isKnown())
+        stored.evidence += sentenceEvidence(
+            closedConnectionsText(incident.closed, context.disclosure != Disclosure::Nothing), true);
     return stored;
 }
 

@@ -2,6 +2,7 @@
 #include "reports/timeline/timelinetext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/closedhosts.h"
 #include "assessment/results/sameproblem.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -284,8 +285,12 @@ QString problemHappeningSentence(const TimelineEntry& entry, const QString& lock
         && finding.incident->ending != HoldEnd::Unknown;
     const Problem problem = finding.problem && !knowsEnding ? *finding.problem : rememberedProblemOf(*finding.incident);
     const QString past = entry.isCurrent() ? QString() : endedProblemHappening(problem, locks);
-    return past.isEmpty() ? problemSentence(problem, context)
-                          : joinedHappenings({ past, problemEndHappening(problem) });
+    if (past.isEmpty())
+        return problemSentence(problem, context);
+
+    const QString closed = closedConnectionsText(
+        finding.incident ? finding.incident->closed : ClosedConnections(), context.disclosure != Disclosure::Nothing);
+    return joinedHappenings({ past, closed, problemEndHappening(problem) });
 }
 
 TimelineRow findingHappening(const TimelineEntry& entry, const CardContext& context, qint64 nowMs)
@@ -305,8 +310,12 @@ TimelineRow happeningOf(const TimelineEntry& entry, const CardContext& context, 
 {
     if (entry.server)
         return serverHappening(*entry.server, context.disclosure != Disclosure::Nothing, nowMs);
-    if (entry.lead)
-        return leadHappening(*entry.lead);
+    if (entry.lead) {
+        TimelineRow row = leadHappening(*entry.lead);
+        row.sentence = withClosedConnections(
+            row.sentence, entry.lead->group.lead.closed, context.disclosure != Disclosure::Nothing);
+        return row;
+    }
     if (entry.slowdown)
         return slowdownHappening(*entry.slowdown);
     if (entry.action)

@@ -73,12 +73,6 @@ const TracePeer* PeerTable::find(std::string_view address) const
     return found == m_peers.end() ? nullptr : found->second.get();
 }
 
-bool isLockscopeClientName(const QByteArray& name)
-{
-    return (name == "lockscope" || name.startsWith("lockscope-")) && name != "lockscope-lab"
-        && name != "lockscope-demo";
-}
-
 std::vector<ListedClient> parseListedClients(QByteArrayView list)
 {
     std::vector<ListedClient> clients;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/clientlist.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -126,7 +128,5 @@ struct ListedClient {
     bool hasPatterns = false; ///< it has subscribed with PSUBSCRIBE
 };
 [[nodiscard]] std::vector<ListedClient> parseListedClients(QByteArrayView list);
-/// Whether a connection with this name only observes. The stress lab and the demo act as applications.
-[[nodiscard]] bool isLockscopeClientName(const QByteArray& name);
 
 } // namespace lockscope

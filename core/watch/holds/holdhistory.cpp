@@ -24,6 +24,15 @@ constexpr int holdsOfSlowTail = 3;
 /// The locks of one dead process are deleted within this time of each other.
 constexpr qint64 oneCleanupMs = 1000;
 
+std::optional<UsualRenewal> storedRenewalOf(const QJsonValue& pattern)
+{
+    const qint64 periodMs = pattern[QStringLiteral("renewal_period_ms")].toInteger();
+    const qint64 leaseMs = pattern[QStringLiteral("renewal_lease_ms")].toInteger();
+    if (periodMs <= 0 || leaseMs <= periodMs || Milliseconds(leaseMs) > UsualRenewal::longestLease)
+        return {};
+    return UsualRenewal { Milliseconds(periodMs), Milliseconds(leaseMs) };
+}
+
 } // namespace
 
 int HoldHistory::bucketOf(Milliseconds held)
@@ -140,6 +149,30 @@ void HoldHistory::noteExpiry(QByteArrayView key)
     fade(pattern);
 }
 
+void HoldHistory::noteRenewal(QByteArrayView key, const UsualRenewal& seen)
+{
+    const QByteArray name = peerPatternOf(key);
+    const std::lock_guard guard(m_mutex);
+    const auto index = m_index.constFind(name);
+    Pattern* known = index == m_index.constEnd() ? nullptr : &m_patterns[*index];
+
+    std::optional<UsualRenewal> usual = seen;
+    if (known && std::exchange(known->isRenewalSeen, true)) {
+        if (!known->renewal || known->renewal->covers(seen))
+            return;
+        // Among locks with different TTLs, the remaining TTL dates nothing.
+        usual = UsualRenewal { std::max(seen.period, known->renewal->period),
+            std::max(seen.lease, known->renewal->lease) };
+        if (known->renewal->hasOtherLease(seen))
+            usual.reset();
+    }
+
+    Pattern& pattern = patternFor(name);
+    pattern.renewal = usual;
+    pattern.isRenewalSeen = pattern.used = true;
+    m_knowsRenewals = true;
+}
+
 Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped)
 {
     quint32 above = 0;
@@ -186,7 +219,7 @@ std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
     pattern.used = true;
     const Milliseconds p99 = longestWithout(pattern, pattern.total / 100);
     return Usual { pattern.tailBucket > 0 ? std::max(upperEnd(pattern.tailBucket), p99) : p99,
-        longestWithout(pattern, 1), pattern.total, pattern.isLeftToExpire(), pattern.name };
+        longestWithout(pattern, 1), pattern.total, pattern.isLeftToExpire(), pattern.name, pattern.renewal };
 }
 
 HoldHistory::News HoldHistory::newsSince(quint64 revision, const std::function<bool(QByteArrayView)>& isHeld)
@@ -213,6 +246,7 @@ void HoldHistory::clear()
     m_index.clear();
     m_hand = 0;
     m_hasFormerGroups = false;
+    m_knowsRenewals = false;
     m_lockKeys.clear();
     m_replacedAt = ++m_changes;
 }
@@ -241,6 +275,10 @@ QByteArray HoldHistory::toJson() const
                 json.field("former_group", true);
             if (pattern.tailBucket > 0)
                 json.field("slow_tail", int(pattern.tailBucket));
+            if (pattern.renewal) {
+                json.field("renewal_period_ms", qint64(pattern.renewal->period.count()));
+                json.field("renewal_lease_ms", qint64(pattern.renewal->lease.count()));
+            }
             json.beginArray("holds"); // bucket, count, bucket, count…
             for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
                 if (pattern.counts[bucket] == 0)
@@ -280,6 +318,10 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         if (const int tail = saved[QStringLiteral("slow_tail")].toInt();
             tail > pattern.tailBucket && tail < bucketCount)
             pattern.tailBucket = quint8(tail);
+        if (const std::optional<UsualRenewal> renewal = storedRenewalOf(saved); renewal && !pattern.isRenewalSeen) {
+            pattern.renewal = renewal;
+            m_knowsRenewals = true;
+        }
         const QJsonArray holds = saved[QStringLiteral("holds")].toArray();
         for (qsizetype i = 0; i + 1 < holds.size(); i += 2) {
             const int bucket = holds[i].toInt(-1);

@@ -4,11 +4,13 @@
 #include "locks/lockevent.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/holds/usedlockkeys.h"
+#include "watch/holds/usualrenewal.h"
 
 #include <QByteArray>
 #include <QHash>
 
 #include <array>
+#include <atomic>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -53,6 +55,7 @@ public:
         /// So many of these locks expire that the application probably never releases them (throttles, deduplication).
         bool isLeftToExpire = false;
         QByteArray pattern;
+        std::optional<UsualRenewal> renewal {}; ///< empty if none was seen, or the locks differ in their TTL
     };
 
     /// Learns a hold. `endedMs`: wall clock; needed unless the hold is usual.
@@ -65,7 +68,12 @@ public:
     /// Saved, loaded and cleared together with the hold times.
     [[nodiscard]] UsedLockKeys& lockKeys() { return m_lockKeys; }
     void noteExpiry(QByteArrayView key);
-    /// Nothing if no hold of such a key has ended yet.
+    /// Learns how the key's group renews. The first call for a group replaces what was loaded, and later ones keep the
+    /// longest period. Only news counts as a change.
+    void noteRenewal(QByteArrayView key, const UsualRenewal& seen);
+    /// False if usual() has a renewal for no key. Takes no lock.
+    [[nodiscard]] bool knowsRenewals() const { return m_knowsRenewals; }
+    /// Nothing if no hold of such a key has ended or was steadily renewed yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
 
     /// What was learned between two calls of newsSince().
@@ -101,6 +109,8 @@ private:
         quint8 tailBucket = 0; ///< the longest hold of the slow tail; 0: none
         qint64 lastSlowMs = 0; ///< when the last slow hold ended
         std::array<quint8, 8> slowBuckets {}; ///< of the latest slow holds that are not learned yet; 0: unused
+        std::optional<UsualRenewal> renewal {};
+        bool isRenewalSeen = false; ///< by this process
         bool used = false; ///< since the last search for room
         bool isFormerGroup = false; ///< a version up to 0.9.0 has learned the holds of all its jobs under this name
 
@@ -122,6 +132,7 @@ private:
     std::function<void(FinishedHold)> m_screen;
     EarlierHolds m_earlier;
     UsedLockKeys m_lockKeys;
+    std::atomic<bool> m_knowsRenewals = false;
     mutable std::mutex m_mutex; // guards all that follows
     std::vector<Pattern> m_patterns;
     QHash<QByteArray, size_t> m_index;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/holdreviewer.h"
 
+#include "assessment/thresholds.h"
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
 #include "watch/holds/holdreview.h"
@@ -17,6 +18,10 @@ namespace {
 constexpr auto expiryTolerance = 20ms;
 /// Held locks are counted by pattern from this age on, well before the first of them can be suspected.
 constexpr auto shortestCountedHold = 2s;
+/// How soon a lock that seems to have missed its renewals is reviewed again, until a reading confirms its TTL.
+constexpr auto unreadTtlRetry = 2s;
+/// A steady holder teaches nothing new with each renewal.
+constexpr quint32 renewalsPerLesson = 8;
 /// A review with a time limit reads the clock once for this many holds.
 constexpr quint32 holdsPerClockRead = 8;
 
@@ -153,19 +158,64 @@ void HoldReviewer::reviewAcquisition(LockStore::Slot& slot)
 
 bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
+    SteadyTime byLength = SteadyTime::max();
+    SteadyTime byRenewals = SteadyTime::max();
+    const bool hasNewLength = reviewLength(slot, now, byLength);
+    const bool hasNewRenewals = reviewRenewals(slot, now, byRenewals);
+    // A change has woken the slot, so the time is entered last.
+    m_store.reviews().set(slot.record().id.slot, std::min(byLength, byRenewals));
+    return hasNewLength || hasNewRenewals;
+}
+
+bool HoldReviewer::reviewRenewals(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview)
+{
+    const LockRecord& record = slot.record();
+    const bool isLesson = record.renewals <= renewalsPerLesson || record.renewals % renewalsPerLesson == 0;
+    if (const std::optional<UsualRenewal> seen = isLesson ? steadyRenewalOf(record) : std::nullopt)
+        holds().noteRenewal(record.key, *seen);
+
+    const LockDoubts* known = record.extras->doubts.get();
+    const bool mayInfer = holds().knowsRenewals() && needsUsualRenewal(record);
+    if (!mayInfer && !(known && known->hasInferredStop()))
+        return false;
+
+    const std::optional<UsualRenewal> usual
+        = mayInfer ? holds().usual(record.key).value_or(HoldHistory::Usual()).renewal : std::nullopt;
+    const std::optional<SteadyTime> renewedAt = usual ? inferredRenewalOf(record, *usual) : std::nullopt;
+    const SteadyTime overdueAt = renewedAt ? *renewedAt + inferredSilenceOf(*usual) : SteadyTime::max();
+    // A watch that lags has not read the renewals yet.
+    const bool hasStopped = slot.verifiedAt >= overdueAt;
+    if (renewedAt && !hasStopped)
+        nextReview = std::max(overdueAt, now + unreadTtlRetry);
+
+    LockDoubts doubts = known ? *known : LockDoubts();
+    const bool isSameStop = hasStopped && doubts.hasInferredStop()
+        && std::chrono::abs(*renewedAt - doubts.inferredStopAt) <= threshold::slack;
+    if (hasStopped ? isSameStop : !doubts.hasInferredStop())
+        return false;
+
+    doubts.inferredStopAt = hasStopped ? *renewedAt : SteadyTime();
+    doubts.usualPeriodMs = hasStopped ? quint32(usual->period.count()) : 0;
+    doubts.usualLeaseMs = hasStopped ? quint32(usual->lease.count()) : 0;
+    setDoubts(m_store, slot, std::move(doubts));
+    return true;
+}
+
+bool HoldReviewer::reviewLength(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview)
+{
     const LockRecord& record = slot.record();
     const quint32 index = record.id.slot;
     const Milliseconds held = record.heldFor(now);
     if (held < shortestCountedHold) {
         m_store.peers().assign(index, PeerGroups::none);
-        m_store.reviews().set(index, now + (shortestCountedHold - held));
+        nextReview = now + (shortestCountedHold - held);
         return false;
     }
 
     const PeerGroups::Id group = PeerGroups::idOf(peerPatternOf(record.key), record.database, record.node);
     m_store.peers().assign(index, group);
     if (held < shortestSuspectHold) {
-        m_store.reviews().set(index, now + (shortestSuspectHold - held));
+        nextReview = now + (shortestSuspectHold - held);
         return false;
     }
 
@@ -174,8 +224,8 @@ bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
     const bool isChanged = record.extras->doubts ? doubts != *record.extras->doubts : !doubts.isEmpty();
     if (isChanged)
         setDoubts(m_store, slot, std::move(doubts));
-    // The change has woken the slot, and may have replaced its record.
-    m_store.reviews().set(index, nextHoldReview(slot.record(), usual, now));
+    // The change may have replaced the record.
+    nextReview = nextHoldReview(slot.record(), usual, now);
     return isChanged;
 }
 

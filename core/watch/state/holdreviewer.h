@@ -47,6 +47,9 @@ private:
     bool restoreAge(LockStore::Slot& slot);
     /// Also enters the time of the next review.
     bool reviewHold(LockStore::Slot& slot, SteadyTime now);
+    bool reviewLength(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
+    /// Learns how the lock's group renews, or else compares the lock's TTL with that.
+    bool reviewRenewals(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
 
     const Clock& m_clock;
     LockStore& m_store;

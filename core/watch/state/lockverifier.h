@@ -57,6 +57,7 @@ public:
     void setVisibleLocks(const std::vector<LockId>& ids);
     [[nodiscard]] PollingObstacle pollingObstacle() const { return m_polls.obstacle(); }
     [[nodiscard]] ClientEvidence clientEvidence() const { return m_holders.evidence(); }
+    [[nodiscard]] std::shared_ptr<const ConnectionHistory> connections() const { return m_holders.connections(); }
     /// Before start().
     void shareClientListing(std::shared_ptr<ClientListing> listing) { m_holders.shareListing(std::move(listing)); }
 

@@ -78,6 +78,7 @@ void addServer(WatchStatus& total, const WatchStatus& part)
     }
     total.errors.evictedWhileWatched = std::max(total.errors.evictedWhileWatched, part.errors.evictedWhileWatched);
     total.clockOffset = total.clockOffset ? total.clockOffset : part.clockOffset;
+    total.connections = total.connections ? total.connections : part.connections;
     total.roundTrip = total.roundTrip ? total.roundTrip : part.roundTrip;
     addFingerprints(total.fingerprints, part.fingerprints);
     total.fingerprintsRefused = total.fingerprintsRefused || part.fingerprintsRefused;
