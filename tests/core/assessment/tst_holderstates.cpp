@@ -1,8 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockcard.h"
+#include "assessment/closedhosts.h"
 #include "assessment/ledger/earlierholders.h"
+#include "assessment/problemtext.h"
+#include "locks/evidence/connectionlog.h"
+#include "problemlines/problemcells.h"
+#include "problems/incidentvalues.h"
 #include "support/assessedlocks.h"
 #include "table/lockfilter.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <numeric>
@@ -58,6 +65,90 @@ struct RenewedLocks : AssessedLocks {
     }
 };
 
+/// Three workers that renew ten locks each every 10 s, beside 30 other hosts. The clients are listed every 5 s.
+struct ListedFleet : RenewedLocks {
+    static constexpr Milliseconds period = 10s;
+
+    ListedFleet()
+    {
+        connectTo("server");
+        for (int worker = 21; worker <= 23; ++worker)
+            open(workerHost(worker));
+        for (int other = 0; other < 30; ++other)
+            open("10.0.9." + QByteArray::number(other));
+        open("10.0.0.5", "lockscope-watch");
+        run(60s);
+    }
+
+    static QByteArray workerHost(int worker) { return "10.0.4." + QByteArray::number(worker); }
+    static QByteArray keyOf(int shard) { return "mutex:shard:" + QByteArray::number(shard); }
+
+    void open(const QByteArray& host, const QByteArray& name = {})
+    {
+        ++lastId;
+        clients.push_back({ host + ':' + QByteArray::number(lastId), name, lastId, "eval", 0, 1 });
+    }
+    void close(const QByteArray& host)
+    {
+        std::erase_if(clients, [&](const ServerClient& one) { return hostOfClientAddress(one.address) == host; });
+    }
+    void replace(const QByteArray& host)
+    {
+        close(host);
+        open(host);
+    }
+    void run(Milliseconds length)
+    {
+        for (const SteadyTime end = clock.now() + length; clock.now() < end;) {
+            clock.advance(5s);
+            for (ServerClient& client : clients)
+                client.ageSeconds += 5;
+            log.take(isListed ? clients : std::vector<ServerClient>(), clock.now(), now().wallMs);
+            status.nodes.first().connections = log.history();
+            publish();
+        }
+    }
+    /// Lists the locks of a worker whose last renewal was at that time.
+    void putStopped(SteadyTime lastRenewal)
+    {
+        for (int shard = 0; shard < 10; ++shard)
+            putSteady(keyOf(shard), std::chrono::round<Milliseconds>(clock.now() - lastRenewal), period);
+    }
+    /// Lets a trace identify the holder of the first lock, which renews it now.
+    void traceHolder(const QByteArray& host, const QByteArray& waiterHost = {})
+    {
+        putSteady(keyOf(0), 0s, period);
+        publish();
+        TracedLock lock = renewedBy(traced(keyOf(0), 30'000, waiterHost.isEmpty() ? 0 : 1), {}, 0);
+        lock.holders.first().client.address = host + ":40000";
+        lock.holders.first().isConnected = true;
+        if (!waiterHost.isEmpty())
+            lock.waiters.first().client.address = waiterHost + ":40001";
+        ledger.add(report({ lock }));
+        publish();
+    }
+    /// A reading finds that the first lock has not been renewed.
+    void readFirstLock()
+    {
+        LockRecord& lock = edit(keyOf(0));
+        RenewalRhythm rhythm = *rhythmSeenUntil(*lock.extras->rhythm, clock.now());
+        rhythm.silentAfter = rhythm.lastBeat;
+        lock.verifiedAt = clock.now();
+        lock.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
+        publish();
+    }
+    [[nodiscard]] QString sentenceOf(const QByteArray& key)
+    {
+        const SharedLock lock = shown(key);
+        return closedConnectionsText(closedConnectionsOf(std::span(&lock, 1), clock.now()));
+    }
+
+    ConnectionLog log;
+    std::vector<ServerClient> clients;
+    qint64 lastId = 0;
+    bool isListed = true;
+};
+
 } // namespace
 
 /// The state of holders whose leases outlast them, and the problem that several of them make.
@@ -75,6 +166,14 @@ private Q_SLOTS:
     void aRenewalLeavesTheStop();
     void aRunningProcessJoinsNoStop();
     void earlierHostsAreNamedOnce();
+    void aKilledHostIsNamedAmongOthers();
+    void closedConnectionsAreStatedAsFarAsListed_data();
+    void closedConnectionsAreStatedAsFarAsListed();
+    void aLockWithoutRenewalsNamesWhatClosedDuringItsHold();
+    void aTracedHolderIsGoneOnlyIfItsHostLeft_data();
+    void aTracedHolderIsGoneOnlyIfItsHostLeft();
+    void closedConnectionsUseBoundedMemory();
+    void anUnchangedListingIsNoNews();
 };
 
 void HolderStatesTest::theStateFollowsTheMissedRenewals_data()
@@ -227,6 +326,193 @@ void HolderStatesTest::earlierHostsAreNamedOnce()
     QVERIFY(addEarlierHolders(known, { clientAt("10.0.4.31:4000"), clientAt("10.0.4.32:4000") }));
     QVERIFY(!addEarlierHolders(known, { clientAt("10.0.4.31:4001") }));
     QCOMPARE(earlierHostsText(known), u"10.0.4.31, 10.0.4.32"_s);
+}
+
+void HolderStatesTest::aKilledHostIsNamedAmongOthers()
+{
+    ListedFleet fleet;
+    fleet.close("10.0.9.0");
+    fleet.run(55s);
+    const SteadyTime lastRenewal = fleet.clock.now();
+    fleet.close("10.0.4.21");
+    fleet.run(5s);
+    fleet.close("10.0.9.1");
+    fleet.run(35s);
+    fleet.putStopped(lastRenewal);
+    QCOMPARE(fleet.warnings(), QList<qsizetype> { 10 });
+
+    const ProblemReport report = fleet.diagnose(nullptr);
+    const Problem& problem = report.problems.front();
+    const QString sentence = fleet.sentenceOf(ListedFleet::keyOf(0));
+    QVERIFY2(sentence.startsWith(u"10.0.4.21 disconnected at about ") && sentence.contains(u"10.0.9.1 ")
+            && !sentence.contains(u"10.0.9.0"),
+        qPrintable(sentence));
+
+    CardContext context { .now = report.takenAt, .report = &report };
+    const LockCard card = problemCard(problem, context);
+    QVERIFY(problemSentence(problem, context).endsWith(sentence));
+    QVERIFY(problemEvidence(problem, report.takenAt).contains(sentence));
+    QCOMPARE(std::ranges::count(card.evidence, sentence, &CardEvidence::text), 1);
+    RecordedIncident incident;
+    addProblemMeasurements(incident, problem, report.takenAtMs);
+    QCOMPARE(closedConnectionsText(incident.closed), sentence);
+
+    // A coincidence is no holder, no state and no command.
+    QCOMPARE(problem.verdict.liveness, Liveness::Silent);
+    QCOMPARE(card.fact(CardFact::Holder).certainty, ValueCertainty::Unknown);
+    QVERIFY(!card.next.command.contains(u"10.0.4.21"));
+
+    context.disclosure = Disclosure::Nothing;
+    QVERIFY(problemSentence(problem, context).endsWith(closedConnectionsText(incident.closed, false)));
+    QVERIFY(!problemSentence(problem, context).contains(u"10.0."));
+
+    const LedgerEntries stored
+        = evidenceFromJson(storedEvidence(fleet.ledger.entries(), fleet.now()), fleet.now()).value();
+    QCOMPARE(closedConnectionsText(stored.value({ 0, ListedFleet::keyOf(0) }).hold.closed), sentence);
+}
+
+void HolderStatesTest::closedConnectionsAreStatedAsFarAsListed_data()
+{
+    QTest::addColumn<QString>("event");
+    QTest::addColumn<QString>("pattern");
+    const QString none = u"^No long-lived connection closed around the last renewal"_s;
+    QTest::newRow("a slow item") << u"nothing"_s << none;
+    QTest::newRow("Lockscope's own connection") << u"own"_s << none;
+    QTest::newRow("a brief connection") << u"brief"_s << none;
+    QTest::newRow("a failed listing") << u"unlisted"_s << u"^$"_s;
+    QTest::newRow("five hosts") << u"five"_s << u"^5 hosts closed connections"_s;
+    QTest::newRow("one host among pools") << u"pools"_s << u"^10.0.4.21 disconnected .* and 30 other hosts"_s;
+}
+
+void HolderStatesTest::closedConnectionsAreStatedAsFarAsListed()
+{
+    QFETCH(const QString, event);
+    QFETCH(const QString, pattern);
+    ListedFleet fleet;
+    const SteadyTime lastRenewal = fleet.clock.now();
+    if (event == u"own")
+        fleet.close("10.0.0.5");
+    if (event == u"brief")
+        fleet.open("10.0.7.1");
+    if (event == u"pools" || event == u"unlisted")
+        fleet.close("10.0.4.21");
+    for (int other = 0; other < 30 && event == u"pools"; ++other)
+        fleet.replace("10.0.9." + QByteArray::number(other));
+    for (int other = 0; other < 5 && event == u"five"; ++other)
+        fleet.close("10.0.9." + QByteArray::number(other));
+
+    fleet.isListed = event != u"unlisted";
+    fleet.run(5s);
+    fleet.isListed = true;
+    fleet.close("10.0.7.1");
+    fleet.run(35s);
+    fleet.putStopped(lastRenewal);
+    const QString sentence = fleet.sentenceOf(ListedFleet::keyOf(0));
+    QVERIFY2(sentence.contains(QRegularExpression(pattern)), qPrintable(sentence));
+}
+
+void HolderStatesTest::aLockWithoutRenewalsNamesWhatClosedDuringItsHold()
+{
+    ListedFleet fleet;
+    fleet.open("10.0.4.61", "cron-1");
+    fleet.close("10.0.9.0");
+    fleet.run(20s);
+    fleet.acquire("lock:nightly", "7f9c2ba4e88f827d6160", 3'600'000);
+    fleet.run(60s);
+    const auto sentence = [&fleet] {
+        const SharedLock lock = fleet.shown("lock:nightly");
+        const ProblemReport report = fleet.diagnose(nullptr);
+        return closedConnectionsText(closedConnectionsOf(std::span(&lock, 1), fleet.clock.now(), &report));
+    };
+    QCOMPARE(sentence(), u"No long-lived connection closed after the hold began."_s);
+
+    fleet.close("10.0.4.61");
+    fleet.run(15s);
+    QVERIFY2(sentence().startsWith(u"cron-1 (10.0.4.61) disconnected") && !sentence().contains(u"10.0.9.0"),
+        qPrintable(sentence()));
+    QCOMPARE(fleet.verdict("lock:nightly").liveness, Liveness::Silent);
+}
+
+void HolderStatesTest::aTracedHolderIsGoneOnlyIfItsHostLeft_data()
+{
+    QTest::addColumn<QString>("event");
+    QTest::addColumn<QString>("state");
+    QTest::newRow("the host is killed") << u"killed"_s << u"gone"_s;
+    QTest::newRow("a slow item") << u"nothing"_s << u"silent"_s;
+    QTest::newRow("a pool replaces its connections") << u"replaced"_s << u"silent"_s;
+    QTest::newRow("a deploy replaces the other hosts") << u"deploy"_s << u"silent"_s;
+    QTest::newRow("only one listing lacks the host") << u"late"_s << u"silent"_s;
+    QTest::newRow("the host returns") << u"returns"_s << u"silent"_s;
+    QTest::newRow("the listings are denied") << u"unlisted"_s << u"silent"_s;
+    QTest::newRow("an idle timeout") << u"timeout"_s << u"silent"_s;
+    QTest::newRow("a proxy") << u"proxy"_s << u"silent"_s;
+}
+
+void HolderStatesTest::aTracedHolderIsGoneOnlyIfItsHostLeft()
+{
+    QFETCH(const QString, event);
+    const QByteArray host = ListedFleet::workerHost(21);
+    ListedFleet fleet;
+    fleet.log.setIdleTimeout(event == u"timeout" ? 5 : 0);
+    fleet.traceHolder(host, event == u"proxy" ? host : QByteArray());
+
+    fleet.isListed = event != u"unlisted";
+    if (event == u"replaced") {
+        fleet.replace(host);
+    } else if (event == u"deploy") {
+        fleet.close(ListedFleet::workerHost(22));
+        fleet.close(ListedFleet::workerHost(23));
+    } else if (event != u"nothing" && event != u"late") {
+        fleet.close(host);
+    }
+    fleet.run(10s);
+    QCOMPARE(fleet.verdict(ListedFleet::keyOf(0)).liveness, Liveness::Alive);
+
+    fleet.run(30s);
+    fleet.readFirstLock();
+    if (event == u"late")
+        fleet.close(host);
+    if (event == u"returns")
+        fleet.open(host);
+    fleet.run(5s);
+    QTEST(QString(livenessName(fleet.verdict(ListedFleet::keyOf(0)).liveness)), "state");
+}
+
+void HolderStatesTest::closedConnectionsUseBoundedMemory()
+{
+    ListedFleet fleet;
+    const SteadyTime start = fleet.clock.now();
+    for (int round = 0; round < 30; ++round) {
+        fleet.clients.resize(1);
+        for (int host = 0; host < 100; ++host)
+            fleet.open("10.1." + QByteArray::number(round) + '.' + QByteArray::number(host));
+        fleet.run(10s);
+        QVERIFY(fleet.log.history()->closings.size() <= ConnectionHistory::mostClosings);
+        QCOMPARE(fleet.log.history()->hosts.size(), 101);
+    }
+
+    // What has been dropped is unknown, and not "none".
+    const ConnectionHistory& history = *fleet.log.history();
+    QVERIFY(!history.closedBetween(start, start + 10s).isKnown());
+    const ClosedConnections latest = history.closedBetween(fleet.clock.now() - 9s, fleet.clock.now());
+    QVERIFY(latest.isComplete);
+    QCOMPARE(latest.hostCount, 100);
+    QCOMPARE(latest.hosts.size(), ClosedConnections::mostKept);
+}
+
+void HolderStatesTest::anUnchangedListingIsNoNews()
+{
+    ListedFleet fleet;
+    const SteadyTime lastRenewal = fleet.clock.now();
+    fleet.close("10.0.4.21");
+    fleet.run(40s);
+    fleet.putStopped(lastRenewal);
+    fleet.run(10s);
+
+    const quint64 changes = fleet.ledger.changes();
+    fleet.run(30s);
+    QCOMPARE(fleet.ledger.changes(), changes);
+    QVERIFY(!fleet.log.take(fleet.clients, fleet.clock.now() + 5s, fleet.now().wallMs));
 }
 
 } // namespace lockscope

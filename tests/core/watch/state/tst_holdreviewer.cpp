@@ -10,6 +10,42 @@
 using namespace lockscope;
 using namespace std::chrono_literals;
 
+namespace {
+
+constexpr UsualRenewal shardRenewal { 3s, 10min };
+
+/// A later process, which has loaded how the shards renew, and finds one of them.
+struct ReopenedWatch : TrackedTable {
+    ReopenedWatch()
+    {
+        HoldHistory earlier;
+        earlier.noteRenewal("mutex:shard:0", shardRenewal);
+        for (int i = 0; i < 6; ++i)
+            earlier.note("mutex:shard:0", 1h);
+        isLoaded = history->addFromJson(earlier.toJson());
+    }
+    LockStore::Slot& find(Milliseconds ttl, qint64 idleSeconds = 0)
+    {
+        LockStore::Slot& slot = add("mutex:shard:1");
+        slot.deadline = clock.now() + ttl;
+        slot.verifiedAt = clock.now();
+        LockRecord& record = store().edit(slot);
+        record.token = "7f9c2ba4e88f827d6160";
+        record.acquiredAt = unknownTime;
+        record.deadline = slot.deadline;
+        record.lease = ttl;
+        record.setIdleSeconds(idleSeconds);
+        reviewer.reviewAll({});
+        return slot;
+    }
+
+    std::shared_ptr<HoldHistory> history = std::make_shared<HoldHistory>();
+    HoldReviewer reviewer { clock, store(), history };
+    bool isLoaded = false;
+};
+
+} // namespace
+
 class HoldReviewerTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -18,6 +54,12 @@ private Q_SLOTS:
     void aScheduleLockThatIsKeptHasAUsualHold();
     void aNewHoldWithoutATtlIsUsualInItsGroup();
     void aBusySemaphoreIsNoLongHold();
+    void aSteadyRenewalIsLearnedOnce();
+    void theTtlShowsAStopAtOnce_data();
+    void theTtlShowsAStopAtOnce();
+    void anInferredStopNeedsAReadingAndEndsWithARenewal();
+    void aUsualHoldExcusesNoStop();
+    void holdTimesWithoutRenewalsStillOpen();
 };
 
 void HoldReviewerTest::onlyLocksOfItsPlaceAreMarked()
@@ -103,6 +145,109 @@ void HoldReviewerTest::aBusySemaphoreIsNoLongHold()
         table.clock.advance(5min);
         QCOMPARE(reviewer.review({}, 10), renewals == 0);
     }
+}
+
+void HoldReviewerTest::aSteadyRenewalIsLearnedOnce()
+{
+    TrackedTable table;
+    const auto history = std::make_shared<HoldHistory>();
+    HoldReviewer reviewer(table.clock, table.store(), history);
+    const auto renew = [&](LockStore::Slot& slot, Milliseconds lease, int times) {
+        for (int i = 0; i < times; ++i) {
+            table.clock.advance(3s);
+            LockRecord& record = table.store().edit(slot);
+            record.deadline = slot.deadline = table.clock.now() + lease;
+            ++record.renewals;
+            const SeenRenewal beat { table.clock.now(), 1, qint32(lease.count()) };
+            record.extras.set(&LockExtras::rhythm, rhythmWithBeat(record.extras->rhythm.get(), beat, false));
+            table.store().touch(slot);
+            reviewer.reviewAll({});
+        }
+    };
+    const auto learned = [&history] { return history->usual("mutex:shard:9").value_or(HoldHistory::Usual()).renewal; };
+
+    LockStore::Slot& first = table.add("mutex:shard:1");
+    renew(first, 10min, 4);
+    QVERIFY(learned() == shardRenewal);
+    const quint64 changes = history->changes();
+    renew(first, 10min, 20);
+    QCOMPARE(history->changes(), changes);
+
+    renew(table.add("mutex:shard:2"), 1min, 4);
+    QVERIFY2(!learned(), "the TTL dates nothing in a group with several leases");
+}
+
+void HoldReviewerTest::theTtlShowsAStopAtOnce_data()
+{
+    QTest::addColumn<int>("ttlSeconds");
+    QTest::addColumn<int>("idleSeconds");
+    QTest::addColumn<bool>("hasStopped");
+    QTest::addColumn<bool>("isWarning");
+    QTest::newRow("on time") << 598 << 2 << false << false;
+    QTest::newRow("stopped") << 580 << 20 << true << false;
+    QTest::newRow("a low TTL alone confirms nothing") << 60 << 0 << true << false;
+    QTest::newRow("idle for half of the lease") << 200 << 400 << true << true;
+    QTest::newRow("a longer TTL") << 3000 << 0 << false << false;
+    QTest::newRow("the rest of a longer TTL") << 500 << 3100 << false << false;
+}
+
+void HoldReviewerTest::theTtlShowsAStopAtOnce()
+{
+    QFETCH(const int, ttlSeconds);
+    QFETCH(const int, idleSeconds);
+    ReopenedWatch watch;
+    QVERIFY(watch.isLoaded);
+    const LockRecord& lock = watch.find(std::chrono::seconds(ttlSeconds), idleSeconds).record();
+    const Assessment verdict = assess(lock, watch.clock.now());
+    QTEST(verdict.hasInferredStop(), "hasStopped");
+    QTEST(verdict.isWarning(), "isWarning");
+    QVERIFY(verdict.liveness != Liveness::Gone);
+    QVERIFY(!verdict.hasInferredStop() || verdict.inferredStopAt == lock.deadline - shardRenewal.lease);
+}
+
+void HoldReviewerTest::anInferredStopNeedsAReadingAndEndsWithARenewal()
+{
+    ReopenedWatch watch;
+    LockStore::Slot& slot = watch.find(10min);
+    const auto hasStopped = [&] { return assess(slot.record(), watch.clock.now()).hasInferredStop(); };
+    watch.clock.advance(11s);
+    watch.reviewer.review({}, 10);
+    QVERIFY(!hasStopped());
+
+    watch.clock.advance(3s);
+    slot.verifiedAt = watch.clock.now();
+    watch.reviewer.review({}, 10);
+    QVERIFY(hasStopped());
+
+    watch.store().edit(slot).deadline = slot.deadline = watch.clock.now() + 10min;
+    QVERIFY(!hasStopped());
+}
+
+void HoldReviewerTest::aUsualHoldExcusesNoStop()
+{
+    ReopenedWatch watch;
+    LockStore::Slot& slot = watch.find(580s);
+    watch.clock.advance(20s);
+    LockRecord& record = watch.store().edit(slot);
+    record.extras.set(&LockExtras::waiters, 1);
+    watch.store().touch(slot);
+    watch.reviewer.reviewAll({});
+
+    QCOMPARE(slot.record().extras->doubts->holdLength(), HoldLength::LikePeers);
+    const Assessment verdict = assess(slot.record(), watch.clock.now());
+    QVERIFY(verdict.isWarning() && verdict.problem == ProblemKind::Blocking);
+}
+
+void HoldReviewerTest::holdTimesWithoutRenewalsStillOpen()
+{
+    // The first pattern is as version 2.0.0 wrote it.
+    HoldHistory history;
+    QVERIFY(history.addFromJson(R"({"version":1,"patterns":[{"pattern":"mutex:shard:*","expiries":0,"holds":[63,6]},)"
+                                R"({"pattern":"lock:job:*","holds":[],"renewal_period_ms":9,"renewal_lease_ms":-1}],)"
+                                R"("lock_keys":[],"db":0})"));
+    const HoldHistory::Usual usual = history.usual("mutex:shard:1").value_or(HoldHistory::Usual());
+    QCOMPARE(usual.holds, 6U);
+    QVERIFY(!usual.renewal && !history.knowsRenewals());
 }
 
 QTEST_GUILESS_MAIN(HoldReviewerTest)
