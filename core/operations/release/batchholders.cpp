@@ -97,10 +97,10 @@ LockRecord evidenceOfCandidate(const ReleaseCandidate& candidate)
     return hold;
 }
 
-bool hasLostItsHolder(const Assessment& verdict)
-{
-    return !verdict.isPresumed && (verdict.liveness == Liveness::Gone || verdict.hasStoppedWithOthers());
-}
+bool hasLostItsHolder(const Assessment& verdict) { return !verdict.isPresumed && verdict.liveness == Liveness::Gone; }
+
+/// A live job that spends long on one item looks the same as a dead one.
+bool lacksRenewals(const Assessment& verdict) { return verdict.haveRenewalsStopped || verdict.haveRenewalsPaused; }
 
 } // namespace
 
@@ -149,17 +149,17 @@ BatchHolders::BatchHolders(QList<ReleaseCandidate>& candidates)
         if (!lock.process.isEmpty()) {
             Process& process = m_processes[lock.process];
             process.locks += index;
-            process.hasStopped = process.hasStopped || hasLostItsHolder(lock.verdict);
+            process.isGone = process.isGone || hasLostItsHolder(lock.verdict);
         }
     }
 
     bool hasStoppedHolder = false;
     for (qsizetype index = 0; index < candidates.size(); ++index)
-        hasStoppedHolder = hasStoppedHolder || isKnownToHaveStopped(index);
+        hasStoppedHolder = hasStoppedHolder || hasHolderStopped(index);
 
     for (qsizetype index = 0; index < candidates.size(); ++index) {
         const ReleaseRisk risk = presentRiskAt(index);
-        const bool isBystander = risk == ReleaseRisk::None && hasStoppedHolder && !isKnownToHaveStopped(index);
+        const bool isBystander = risk == ReleaseRisk::None && hasStoppedHolder && !isHolderGone(index);
         uncheckIfRisky(candidates[index], index, isBystander ? ReleaseRisk::NotStopped : risk);
     }
 }
@@ -226,14 +226,19 @@ bool BatchHolders::isConnected(qsizetype index) const
     return lock.isConnected || (process != m_processes.cend() && process->isConnected);
 }
 
-/// A lock that its process acquired just before it stopped has no rhythm, but shares the fate of the others.
-bool BatchHolders::isKnownToHaveStopped(qsizetype index) const
+/// A trace may have seen only some locks of a process. Its other unrenewed locks share their fate.
+bool BatchHolders::isHolderGone(qsizetype index) const
 {
     const Lock& lock = m_locks.at(index);
     const auto process = m_processes.constFind(lock.process);
-    const bool isOfStoppedProcess = process != m_processes.cend() && process->hasStopped;
+    const bool isOfGoneProcess = process != m_processes.cend() && process->isGone;
     return stateAt(index) != Liveness::Alive
-        && (hasLostItsHolder(lock.verdict) || (isOfStoppedProcess && lock.verdict.haveRenewalsStopped));
+        && (hasLostItsHolder(lock.verdict) || (isOfGoneProcess && lacksRenewals(lock.verdict)));
+}
+
+bool BatchHolders::hasHolderStopped(qsizetype index) const
+{
+    return isHolderGone(index) || (stateAt(index) != Liveness::Alive && lacksRenewals(m_locks.at(index).verdict));
 }
 
 ReleaseRisk BatchHolders::presentRiskAt(qsizetype index) const
@@ -245,7 +250,9 @@ ReleaseRisk BatchHolders::presentRiskAt(qsizetype index) const
         return ReleaseRisk::LiveHolder;
     if (isConnected(index))
         return ReleaseRisk::Connected;
-    return lock.verdict.mayStillRenew() ? ReleaseRisk::PausedRenewals : ReleaseRisk::None;
+
+    const bool mayResume = lock.verdict.mayStillRenew() || lacksRenewals(lock.verdict);
+    return mayResume && !isHolderGone(index) ? ReleaseRisk::PausedRenewals : ReleaseRisk::None;
 }
 
 void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk)

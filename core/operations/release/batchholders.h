@@ -11,8 +11,8 @@ enum class ReleaseRisk : quint8 {
     None,
     LiveHolder,
     Connected, ///< the holder's process still runs, or a connection has the name in the token
-    PausedRenewals, ///< a renewal is late, and nothing else shows that the holder has stopped
-    NotStopped, ///< other selected locks are known to have lost their holder, and this one is not
+    PausedRenewals, ///< renewals are late or have stopped, but the holder is not known to be gone
+    NotStopped, ///< the holder of another selected lock has stopped renewing or is gone, and this one is not gone
     Leader,
     PossibleLock,
 };
@@ -70,11 +70,12 @@ private:
         QList<qsizetype> locks {};
         qsizetype aliveLocks = 0;
         bool isConnected = false;
-        bool hasStopped = false; ///< one of its locks, when the dialog opened
+        bool isGone = false; ///< by one of its locks, when the dialog opened
     };
 
     void noteEvidence(const ReleaseCandidate& candidate, qsizetype index);
-    [[nodiscard]] bool isKnownToHaveStopped(qsizetype index) const;
+    [[nodiscard]] bool isHolderGone(qsizetype index) const;
+    [[nodiscard]] bool hasHolderStopped(qsizetype index) const;
     [[nodiscard]] bool isConnected(qsizetype index) const;
     [[nodiscard]] ReleaseRisk presentRiskAt(qsizetype index) const;
     void uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk);
