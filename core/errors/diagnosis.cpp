@@ -12,7 +12,8 @@ namespace lockscope {
 
 namespace {
 
-/// Texts are English originals, translated when they are shown. `%1` is the command, `%2` the address that helps.
+/// Texts are English originals, translated when they are shown. `%1` is subjectOfTrouble(), `%2` the address that
+/// helps.
 struct TroubleFacts {
     const char* name = "";
     const char* what = nullptr;
@@ -56,8 +57,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the server restarted and lost its locks. Other clients can now acquire them, even though the original "
-            "holders may still be running"),
+            "the server restarted and lost %1. Other clients can now acquire a lost lock, even though its original "
+            "holder may still be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "check whether the original holders are still running, because the same job could run twice. Run the "
@@ -289,6 +290,15 @@ void addLoss(Diagnosis& diagnosis, const QByteArray& command)
     diagnosis.next = diagnosisText(anyLoss);
 }
 
+/// The command, or the number of locks that a restart has lost.
+QString subjectOfTrouble(const Error& error)
+{
+    if (error.trouble != Trouble::DataLost)
+        return QString::fromLatin1(error.command);
+    return error.detail.isEmpty() ? diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "some locks"))
+                                  : error.detail;
+}
+
 /// Where the answer names no better address, what is known of the one that was asked has to do.
 QString addressThatHelps(const Error& error, Trouble trouble)
 {
@@ -315,7 +325,7 @@ Diagnosis diagnose(const Error& error)
     if (diagnosis.trouble == Trouble::None)
         return diagnosis;
     const TroubleFacts& told = troubleFacts[size_t(diagnosis.trouble)];
-    diagnosis.what = diagnosisText(told.what).replace(QLatin1StringView("%1"), QString::fromLatin1(error.command));
+    diagnosis.what = diagnosisText(told.what).replace(QLatin1StringView("%1"), subjectOfTrouble(error));
     diagnosis.works = diagnosisText(told.works);
     const char* windowStep = isWindowProgram() ? windowStepOf(diagnosis.trouble) : nullptr;
     diagnosis.next = diagnosisText(windowStep ? windowStep : told.next)

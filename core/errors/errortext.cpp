@@ -102,7 +102,7 @@ QString errorMessage(const Error& error)
         text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "unexpected key type"));
     if (!error.endpoint.isEmpty())
         text += QStringLiteral(" [") + error.endpoint + QLatin1Char(']');
-    if (!error.detail.isEmpty())
+    if (!error.detail.isEmpty() && diagnosis.trouble != Trouble::DataLost) // its cause already has the count
         text += QStringLiteral(": ") + error.detail;
     return text;
 }

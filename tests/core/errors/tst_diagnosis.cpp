@@ -15,6 +15,7 @@ private Q_SLOTS:
     void wordsOfServersAreUnderstood();
     void whatMendsItIsInTheHint();
     void aMissingCommandTellsWhatGoesOnWithoutIt();
+    void aRestartSaysHowManyLocksWereLost();
     void theServersOwnWordsStay();
     void anUnknownErrorKeepsItsKind();
 };
@@ -87,6 +88,13 @@ void DiagnosisTest::aMissingCommandTellsWhatGoesOnWithoutIt()
         error.command = "SCAN";
         QCOMPARE(troubleOf(error), Trouble::CommandMissing);
     }
+}
+
+void DiagnosisTest::aRestartSaysHowManyLocksWereLost()
+{
+    const QString text = errorMessage(makeTrouble(Trouble::DataLost, QStringLiteral("2 locks"), QStringLiteral("h:1")));
+    QVERIFY2(
+        text.startsWith(u"the server restarted and lost 2 locks.") && text.count(u"2 locks") == 1, qPrintable(text));
 }
 
 void DiagnosisTest::theServersOwnWordsStay()

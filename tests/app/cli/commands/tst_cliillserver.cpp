@@ -295,7 +295,7 @@ void CliIllServerTest::aRestartWithoutDataReleasesNothing()
     QCOMPARE(seen("released"), 0);
     QByteArray err;
     const auto isTold
-        = [&] { return (err += watch->readAllStandardError()).contains(textOfTrouble(Trouble::DataLost)); };
+        = [&] { return (err += watch->readAllStandardError()).contains("the server restarted and lost "); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 10'000);
     watch->terminate();
     (void)CliFixture::finish(*watch);
