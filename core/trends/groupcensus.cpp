@@ -38,6 +38,8 @@ void addGroupHold(GroupCensus& census, const SharedLock& shared)
     }
     noteOldGroupHold(group.oldest, shared);
     group.hasLeader = group.hasLeader || (lock.renewals > 0 && isLeaderName(lock.key));
+    const RenewalRhythm* rhythm = lock.extras->rhythm.get();
+    group.isRenewed = group.isRenewed || (lock.renewals > 0 && !(rhythm && rhythm->isSilent()));
     if (!mayHaveProblem(lock))
         return;
     const HoldFacts facts = holdFactsOf(lock, census.now);

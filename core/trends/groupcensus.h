@@ -16,6 +16,7 @@ struct GroupHolds {
     bool isWaiterCountExact = true; ///< false: further clients wait
     bool hasLeader = false; ///< a lock has a leader's name and is renewed
     bool isSemaphore = false;
+    bool isRenewed = false; ///< a lock has been renewed, and its holder has not fallen silent
     static constexpr qsizetype mostOldest = 16;
     QList<SharedLock> oldest {}; ///< the locks that have been held for longest, the oldest first
 };

@@ -67,6 +67,7 @@ GroupTrend continuedTrendOf(const GroupTrend& before, GroupTrend next, qint64 ac
 {
     next.place = before.place;
     next.acquisitions = before.acquisitions + acquisitions;
+    next.lastAcquiredMs = before.lastAcquiredMs;
     next.rhythm = before.rhythm;
     next.role = continuedRoleOf(before, next, wasCounting);
     next.loggedHeld = next.holds.held;
@@ -78,7 +79,9 @@ void followRhythmOf(GroupTrend& group, qint64 acquisitions, qint64 seconds, qint
 {
     if (acquisitions > 0 || !group.isOnlyLockHeld())
         addRhythmSeconds(group.rhythm, acquisitions, seconds, endMs);
-    const bool canBeQuiet = seconds > 0 && !group.isOnlyLockHeld() && !group.hasPossibleLocks;
+    if (acquisitions > 0)
+        group.lastAcquiredMs = endMs;
+    const bool canBeQuiet = seconds > 0 && !group.isOnlyLockHeld() && !group.holds.isRenewed && !group.hasPossibleLocks;
     group.quietSinceMs = canBeQuiet ? group.rhythm.quietSinceMs() : 0;
 }
 
@@ -421,7 +424,10 @@ qint64 LockTrends::quietSinceMs() const
         const qint64 endedMs = log(ActivityPeriod::TwoMinutes).latest(group.place, pauseMs).sums.lengths.longestMs();
         return changesHands && (group.isOnlyLockHeld() || 2 * endedMs > pauseMs);
     };
-    if (quietGroupCount() == 0 && std::ranges::any_of(m_groups, hasFilledPause))
+    const auto keepsLastLocks
+        = [sinceMs](const GroupTrend& group) { return group.holds.isRenewed && group.lastAcquiredMs >= sinceMs; };
+    if (quietGroupCount() == 0
+        && (std::ranges::any_of(m_groups, hasFilledPause) || std::ranges::any_of(m_groups, keepsLastLocks)))
         return 0;
 
     const auto explainsPause = [pauseMs](const GroupTrend& group) { return group.slow.explains(pauseMs); };

@@ -28,6 +28,7 @@ struct GroupTrend {
     Urgency urgency = Urgency::None;
     std::optional<ProblemKind> problem {}; ///< the worst current one
     qint64 acquisitions = 0; ///< since the group got its place
+    qint64 lastAcquiredMs = 0; ///< wall clock, of the latest sample with an acquisition; 0: none
     ActivityRhythm rhythm {};
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
     bool hasPossibleLocks = false; ///< such keys stop appearing when they are hidden, so the group has no rhythm

@@ -93,6 +93,7 @@ class LockTrendsTest final : public QObject {
 private Q_SLOTS:
     void aGroupKeepsItsPlaceAndHasItsFigures();
     void stoppedWorkersAreQuietSinceTheirLastAcquisition();
+    void renewedLocksAreNotQuiet();
     void aSlowGroupIsNotQuietBetweenItsRuns();
     void unobservedTimeIsNeitherActivityNorSilence();
     void aProblemThatHasEndedIsNotCurrent();
@@ -149,6 +150,19 @@ void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
     const QString text = withQuietSince(facts, lead, &watch.group(1));
     QVERIFY2(text.startsWith(u"Quiet since ") && text.endsWith(facts), qPrintable(text));
     QCOMPARE(withQuietSince(facts, lead, &watch.group(0)), facts);
+}
+
+void LockTrendsTest::renewedLocksAreNotQuiet()
+{
+    for (const bool isRenewed : { true, false }) {
+        TrendedWatch watch;
+        watch.pass(30, "mutex:shard:");
+        watch.hold("mutex:shard:0", -1, isRenewed ? 1 : 0);
+        watch.hold("mutex:shard:1", -1, isRenewed ? 1 : 0);
+        watch.pass(60);
+        QCOMPARE(watch.trends.quietGroupCount(), isRenewed ? 0 : 1);
+        QCOMPARE(watch.trends.quietSinceMs() == 0, isRenewed);
+    }
 }
 
 void LockTrendsTest::aSlowGroupIsNotQuietBetweenItsRuns()
