@@ -5,9 +5,26 @@
 
 namespace lockscope {
 
+namespace {
+
+bool hasFallenSilentAfterRenewal(const HoldFacts& facts)
+{
+    return facts.wasRenewed && (facts.liveness == Liveness::Silent || facts.liveness == Liveness::Gone);
+}
+
+} // namespace
+
+bool isDatedByLastRenewal(const Problem& problem)
+{
+    const bool isOfHolder
+        = problem.rule == Rule::HolderGone || problem.rule == Rule::RenewalsStopped || problem.rule == Rule::NoHandover;
+    return isOfHolder && problem.isAboutCurrentHolds() && hasFallenSilentAfterRenewal(problem.verdict);
+}
+
 Milliseconds problemAgeOf(const LockRecord& record, const Assessment& verdict, SteadyTime now)
 {
-    if (verdict.rule != Rule::RenewalsStopped && verdict.rule != Rule::HolderGone)
+    const bool blocksSinceStop = verdict.rule == Rule::NoHandover && hasFallenSilentAfterRenewal(verdict);
+    if (verdict.rule != Rule::RenewalsStopped && verdict.rule != Rule::HolderGone && !blocksSinceStop)
         return verdict.heldFor;
 
     // The connection is the only sign of a holder that does not renew.

@@ -62,6 +62,7 @@ struct Problem {
     qint32 waiting = -1; ///< of `waiters`, those that are known to wait; -1: unknown
     bool isContended = false;
     bool isOneProcess = false; ///< there are several locks, and one process holds them all
+    bool isOnlyOfStandbys = false; ///< see mayOnlyHaveStandbys(); set only by a watch that has a view
     QList<DeadlockStep> possibleCycle; ///< a wait cycle through one of the locks that the trace could not confirm
     PeriodValues values;
 

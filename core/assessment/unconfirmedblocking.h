@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
+#include "locks/renewalrhythm.h"
 
 namespace lockscope {
 
@@ -30,6 +31,21 @@ namespace lockscope {
         return problem.verdict.evidenceAge > threshold::freshWaiters;
     return std::ranges::all_of(
         problem.locks, [&problem](const SharedLock& lock) { return isBlockingUnconfirmed(*lock, problem.verdict); });
+}
+
+/// Whether a warning rests only on accesses that no trace has explained, to locks whose renewals are on time. Those
+/// may be the attempts of a standby. A renewal that is late, but not yet missed, counts as on time. Any thread.
+[[nodiscard]] inline bool mayOnlyHaveStandbys(const Problem& problem)
+{
+    const Assessment& verdict = problem.verdict;
+    if (problem.rule != Rule::NoHandover || problem.severity == TraceSeverity::Info || problem.remembered
+        || problem.ending == HoldEnd::Expired)
+        return false;
+
+    const bool isSlightlyLate = verdict.liveness == Liveness::Unknown && verdict.mayStillRenew()
+        && verdict.quietFor <= silenceOf(verdict.renewalInterval) + verdict.renewalInterval;
+    const bool isOnTime = verdict.wasRenewed && (verdict.liveness == Liveness::Alive || isSlightlyLate);
+    return isOnTime && problem.waiters < 0 && verdict.refusals == 0;
 }
 
 } // namespace lockscope

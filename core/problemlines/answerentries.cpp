@@ -290,22 +290,34 @@ void rankSlowHoldProblems(QList<AnswerEntry>& entries, const AnswerReading& read
     }
 }
 
-/// The first gap that could hide a problem, apart from the lack of a trace. Empty if there is none.
-QString answerGapText(const AnswerReading& reading)
+/// Whether locks may be missing from the list, and not only evidence about the listed ones.
+bool mayOmitLocks(const BlindSpot& spot)
 {
-    for (const QList<BlindSpot> spots = reading.listCoverage.blindSpots() + reading.report.coverage.blindSpots();
-         const BlindSpot& spot : spots) {
+    using enum BlindSpot::Kind;
+    return spot.kind != TraceStopped && spot.kind != WaitersUnseen && spot.kind != NotChecked
+        && spot.kind != UnknownAges && spot.kind != UnparsedInput && spot.kind != NotRecorded;
+}
+
+/// A gap that could hide a problem, apart from the lack of a trace. One that omits locks comes first.
+std::optional<BlindSpot> answerGapOf(const AnswerReading& reading)
+{
+    QList<BlindSpot> spots = reading.listCoverage.blindSpots() + reading.report.coverage.blindSpots();
+    spots.removeIf([](const BlindSpot& spot) {
         const bool isUsual = spot.kind == BlindSpot::Kind::NotAssessed || spot.kind == BlindSpot::Kind::TraceNotRun;
-        if (!spot.couldChangeAnswer || isUsual)
-            continue;
-        if (const qint64 endMs = reading.causes.allTracedMs();
-            spot.kind == BlindSpot::Kind::TraceStopped && endMs != 0 && !reading.hidesNames && !reading.isTracing)
-            return AnswerWords::tr("The trace that ended at %1 may have missed problems: %2.")
-                .arg(wallSecondText(endMs), spot.message);
-        return reading.hidesNames ? AnswerWords::tr("Problems may be missed.")
-                                  : AnswerWords::tr("Problems may be missed: %1.").arg(spot.message);
-    }
-    return {};
+        return !spot.couldChangeAnswer || isUsual;
+    });
+    std::stable_partition(spots.begin(), spots.end(), mayOmitLocks);
+    return spots.isEmpty() ? std::nullopt : std::optional(spots.constFirst());
+}
+
+QString answerGapText(const AnswerReading& reading, const BlindSpot& spot)
+{
+    if (const qint64 endMs = reading.causes.allTracedMs();
+        spot.kind == BlindSpot::Kind::TraceStopped && endMs != 0 && !reading.hidesNames && !reading.isTracing)
+        return AnswerWords::tr("The trace that ended at %1 may have missed problems: %2.")
+            .arg(wallSecondText(endMs), spot.message);
+    return reading.hidesNames ? AnswerWords::tr("Problems may be missed.")
+                              : AnswerWords::tr("Problems may be missed: %1.").arg(spot.message);
 }
 
 AnswerEntry statusEntry(AnswerRank rank, const AnswerNote& note) { return { rank, { .id = "status" }, note }; }
@@ -332,6 +344,23 @@ QString outdatedDiagnosisText(const AnswerReading& reading)
     return AnswerWords::tr("The diagnosis that ended at %1 is out of date.").arg(wallSecondText(endMs));
 }
 
+QString calmAnswerTitle(const ProblemTally& tally)
+{
+    return tally.all.past() > 0 ? AnswerWords::tr("No current problems") : AnswerWords::tr("No problems seen");
+}
+
+AnswerNote answerGapNote(
+    const AnswerReading& reading, const ProblemTally& tally, const BlindSpot& gap, bool isOutranked)
+{
+    const QString text = answerGapText(reading, gap);
+    if (!mayOmitLocks(gap))
+        return { isOutranked ? AnswerWords::tr("Not checked") : calmAnswerTitle(tally), text,
+            AnswerNote::Target::Server };
+
+    const QString sentence = isOutranked ? text : QString(currentTallySentence(tally) + u' ' + text);
+    return { AnswerWords::tr("Incomplete"), sentence, AnswerNote::Target::Server };
+}
+
 /// How far the assessment has come. Beside a worse entry, only a gap is worth saying.
 std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOutranked)
 {
@@ -339,28 +368,24 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
     ProblemTally tally = reading.tally;
     tally.worthChecking = 0; // each has its own entry, except for a leader with standbys, which is healthy
     const bool isChecking = tally.state == State::Checking;
-    const QString gap = isChecking ? QString() : answerGapText(reading);
-
-    if (!gap.isEmpty()) {
-        const QString sentence = isOutranked ? gap : QString(currentTallySentence(tally) + u' ' + gap);
-        return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), sentence, AnswerNote::Target::Server });
-    }
+    if (const std::optional<BlindSpot> gap = isChecking ? std::nullopt : answerGapOf(reading))
+        return statusEntry(AnswerRank::Status, answerGapNote(reading, tally, *gap, isOutranked));
     if (isOutranked)
         return {};
-    if (isChecking)
+    if (isChecking || tally.problems > 0) // the entry of a counted problem follows at once
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("Checking…") });
     if (tally.groups.total() == 0 && tally.all.past() == 0)
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("No activity"), tallySentence(tally) });
 
-    if (tally.state != State::Complete || tally.groups.unverified > 0 || tally.problems > 0) {
-        QString sentence = currentTallySentence(tally);
+    if (tally.state != State::Complete || tally.groups.unverified > 0) {
+        QString sentence = tally.groups.unverified > 0 ? currentTallySentence(tally) : QString();
         if (!reading.report.wasTraced && !reading.isTracing)
             sentence += u' ' + AnswerWords::tr("Diagnose also looks for deadlocks and waiting clients.");
-        return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), sentence });
+        return statusEntry(AnswerRank::Status, { calmAnswerTitle(tally), sentence.trimmed() });
     }
 
     if (const QString outdated = outdatedDiagnosisText(reading); !outdated.isEmpty())
-        return statusEntry(AnswerRank::Status, { AnswerWords::tr("Incomplete"), outdated });
+        return statusEntry(AnswerRank::Status, { calmAnswerTitle(tally), outdated });
 
     const QString title
         = tally.all.past() > 0 ? AnswerWords::tr("No current problems") : AnswerWords::tr("No problems found");

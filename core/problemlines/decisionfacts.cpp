@@ -20,7 +20,7 @@ struct DecisionText {
 /// Why the lead about an open hold would remain after the declaration of `role`; empty if nothing says so.
 QString openHoldContradiction(const Lead& lead, LockRole role)
 {
-    if (role == LockRole::Leader) {
+    if (role == LockRole::Leader && lead.cause != LeadCause::Standbys) {
         return DecisionText::tr(
             "A leader renews its lock, but this lock is not being renewed. The group would still be worth checking.");
     }

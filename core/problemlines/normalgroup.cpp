@@ -53,6 +53,8 @@ template <typename Edit> Status editFamiliesFile(const QString& file, Edit edit)
 std::optional<LockRole> roleExplainingLead(const Lead& lead)
 {
     using enum LeadCause;
+    if (lead.cause == Standbys)
+        return LockRole::Leader;
     if (lead.cause == SilentHold || lead.cause == ManySilentHolds || lead.cause == RefusingHold)
         return lead.ttlMs >= 0 ? LockRole::Throttle : LockRole::QueuedJob;
     return lead.cause == Expiries && lead.count == lead.total ? std::optional(LockRole::Throttle) : std::nullopt;

@@ -120,7 +120,8 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
     problem.waiting = verdict.waiting;
     problem.isWaiterCountExact = verdict.isWaiterCountExact;
     problem.isContended = verdict.isContended;
-    problem.startedAtMs = event.atMs - (isNote ? verdict.heldFor : problemAgeOf(*lock, verdict, end)).count();
+    const bool isOfWholeHold = problem.rule == Rule::NoHandover;
+    problem.startedAtMs = event.atMs - (isOfWholeHold ? verdict.heldFor : problemAgeOf(*lock, verdict, end)).count();
     problem.ending = ending;
     const QByteArray what = verdict.finding ? verdict.finding->keys.join(' ')
                                             : QByteArray(QByteArray::number(int(ending)) + groupPatternOf(event.key));

@@ -2,9 +2,11 @@
 #include "problems/followedholds.h"
 
 #include "assessment/holdidentity.h"
+#include "assessment/problemage.h"
 #include "assessment/results/sameproblem.h"
 #include "base/text/bytetext.h"
 #include "problems/incidenthold.h"
+#include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
 
 #include <algorithm>
@@ -12,6 +14,11 @@
 namespace lockscope {
 
 namespace {
+
+bool hasEndedHolds(const RecordedIncident& incident)
+{
+    return std::ranges::any_of(incident.holds, [](const IncidentHold& hold) { return hold.endedMs != 0; });
+}
 
 /// Whether `earlier`, whose last hold has just passed to `incident`, was only a first view of the same event.
 bool isAbsorbedBy(const RecordedIncident& earlier, const RecordedIncident& incident)
@@ -21,9 +28,7 @@ bool isAbsorbedBy(const RecordedIncident& earlier, const RecordedIncident& incid
         return earlier.holds.size() == 1;
 
     // The workers of a fleet are found one after another.
-    const auto hasEnded = [](const IncidentHold& hold) { return hold.endedMs != 0; };
-    return incident.kind == ProblemKind::Abandoned && earlier.rule == incident.rule
-        && std::ranges::none_of(earlier.holds, hasEnded);
+    return incident.kind == ProblemKind::Abandoned && earlier.rule == incident.rule && !hasEndedHolds(earlier);
 }
 
 /// Changes when a record is replaced. Keeping the records to compare them would keep their outdated evidence alive.
@@ -47,7 +52,7 @@ std::optional<qint64> cycleBrokenMs(const RecordedIncident& incident)
     return first;
 }
 
-void FollowedHolds::addHold(OpenIncident& open, const LockRecord& lock, const EvidenceMoment& now)
+void FollowedHolds::addHold(OpenIncident& open, const LockRecord& lock, bool replacesGuesses, const EvidenceMoment& now)
 {
     RecordedIncident& incident = open.incident;
     const LockPlace place { lock.database, lock.key };
@@ -58,8 +63,11 @@ void FollowedHolds::addHold(OpenIncident& open, const LockRecord& lock, const Ev
             RecordedIncident& earlier = former->incident;
             IncidentHold& hold = earlier.holds[former->heldKeys.take(lock.key)];
             hold.ending = HoldEnd::Unknown;
-            if (former != &open && former->heldKeys.isEmpty() && hold.fingerprint == fingerprint
-                && isAbsorbedBy(earlier, incident)) {
+            const bool wasItsLastHold
+                = former != &open && former->heldKeys.isEmpty() && hold.fingerprint == fingerprint;
+            if (wasItsLastHold && replacesGuesses && isBlockingGuess(earlier) && !hasEndedHolds(earlier)) {
+                earlier.keys.clear();
+            } else if (wasItsLastHold && isAbsorbedBy(earlier, incident)) {
                 incident.startedMs = std::min(incident.startedMs, earlier.startedMs);
                 earlier.keys.clear();
             }
@@ -91,7 +99,7 @@ void FollowedHolds::addHolds(OpenIncident& open, const Problem& problem, bool ke
 
     for (const SharedLock& lock : problem.locks) {
         if (!keepsCycle || open.heldKeys.contains(lock->key) || !cycleBrokenMs(open.incident))
-            addHold(open, *lock, now);
+            addHold(open, *lock, isDatedByLastRenewal(problem), now);
     }
     open.notedDigest = digest;
     open.notedMs = now.wallMs;

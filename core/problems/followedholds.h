@@ -46,7 +46,7 @@ public:
     [[nodiscard]] bool isUnconfirmed(const LockPlace& place) const { return m_unconfirmed.contains(place); }
 
 private:
-    void addHold(OpenIncident& open, const LockRecord& lock, const EvidenceMoment& now);
+    void addHold(OpenIncident& open, const LockRecord& lock, bool replacesGuesses, const EvidenceMoment& now);
     void endHold(OpenIncident& open, const QByteArray& key, HoldEnd ending, qint64 atMs);
     void confirmResumedHolds(const LockDelta& delta, const EvidenceMoment& now);
 

@@ -105,6 +105,8 @@ template <typename Field> void eachIncidentField(RecordedIncident& incident, Fie
     field("severity", storedName(incident.severity, traceSeverityName, int(TraceSeverity::Critical) + 1));
     field("certainty", storedName(incident.certainty));
     field("liveness", storedName(incident.liveness, livenessName, int(Liveness::Gone) + 1));
+    if (std::is_const_v<Field> || incident.isStopEarly) // the decoder is const
+        field("stop_early", incident.isStopEarly);
     field("servers", incident.servers);
     field("db", incident.database);
     field("keys", incident.keys);

@@ -50,13 +50,17 @@ ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks
     return continuing;
 }
 
-void addContinuingHolds(Problem& problem, ContinuingHolds continuing, SteadyTime now)
+void addContinuingHolds(Problem& problem, ContinuingHolds continuing, const EvidenceMoment& now)
 {
     if (continuing.locks.empty())
         return;
     const Liveness recorded = problem.verdict.liveness;
     problem.locks = std::move(continuing.locks);
-    problem.verdict = assess(*problem.locks.front(), now);
+    problem.verdict = assess(*problem.locks.front(), now.steady);
+    // The incident began at the last renewal, which a new process has not seen.
+    const bool isHalfOfLeaseLeft
+        = problem.locks.front()->remaining(now.steady) > Milliseconds(now.wallMs - problem.startedAtMs);
+    problem.verdict.isStopEarly = problem.remembered->isStopEarly && isHalfOfLeaseLeft;
     problem.verdict.isPresumed = problem.verdict.isPresumed || continuing.isPresumed;
     problem.verdict.finding = nullptr;
     if (problem.verdict.liveness != Liveness::Alive)
@@ -137,7 +141,7 @@ Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present
     if (incident.endedMs != 0 && isIncidentDeclared(incident))
         incident.resolution = Resolution::Declared;
     Problem problem = rememberedProblemOf(std::move(incident));
-    addContinuingHolds(problem, std::move(continuing), present.now.steady);
+    addContinuingHolds(problem, std::move(continuing), present.now);
     return problem;
 }
 

@@ -38,7 +38,9 @@ bool isFinalEntry(const RecordedIncident& known, const RecordedIncident& other)
 /// A later observation may be limited to one key, or have no trace.
 void addEarlierKnowledge(RecordedIncident& later, const RecordedIncident& earlier)
 {
-    later.startedMs = std::min(later.startedMs, earlier.startedMs);
+    const bool replacesGuess = later.rule == ruleName(Rule::RenewalsStopped) && isBlockingGuess(earlier);
+    if (!replacesGuess)
+        later.startedMs = std::min(later.startedMs, earlier.startedMs);
     for (const QByteArray& key : earlier.keys) {
         if (later.keys.size() < RecordedIncident::mostNamed && !later.keys.contains(key))
             later.keys.append(key);

@@ -87,6 +87,7 @@ Problem rememberedProblemOf(RecordedIncident incident)
     problem.keys = incident.keys;
     problem.keyCount = incident.keyCount > incident.keys.size() ? incident.keyCount : 0;
     problem.verdict.liveness = incident.liveness;
+    problem.verdict.isStopEarly = incident.isStopEarly;
     problem.waiters = incident.waiters;
     problem.waiting = incident.waiting;
     problem.isWaiterCountExact = incident.isWaiterCountExact;
@@ -110,6 +111,17 @@ RecordedIncident incidentOfRemembered(const Problem& problem)
     incident.ending = problem.ending;
     incident.resolution = problem.resolution;
     return incident;
+}
+
+bool isOnlyOfStandbys(const RecordedIncident& incident)
+{
+    return !incident.isAlertOnly && incident.rule == ruleName(Rule::NoHandover) && incident.waiters < 0
+        && incident.liveness == Liveness::Alive && incident.ending != HoldEnd::Expired;
+}
+
+bool isBlockingGuess(const RecordedIncident& incident)
+{
+    return incident.rule == ruleName(Rule::NoHandover) && incident.aliveMs == 0;
 }
 
 bool isIncidentDeclared(const RecordedIncident& incident)

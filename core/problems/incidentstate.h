@@ -32,4 +32,10 @@ enum class HoldProof : quint8 {
 [[nodiscard]] bool areOfOneServer(
     const RecordedIncident& one, const RecordedIncident& other, const ServerLineage& lineage);
 
+/// Whether nothing but untraced accesses speaks against a holder that was renewing on time when it was last seen.
+[[nodiscard]] bool isOnlyOfStandbys(const RecordedIncident& incident);
+/// Whether the incident rests on the age of its holds, and their holder was not seen to work while it blocked clients.
+/// If the renewals of these holds stop, that stop replaces the incident.
+[[nodiscard]] bool isBlockingGuess(const RecordedIncident& incident);
+
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/incidenttracker.h"
 
+#include "assessment/problemage.h"
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/lookup.h"
@@ -384,6 +385,81 @@ void IncidentTracker::noteResolved(const Problem& problem)
     open->incident.lastSeenMs = std::max(open->incident.startedMs, problem.endedAtMs);
 }
 
+/// Until the renewals were known to have stopped, only the age of the holds could date their problem.
+void IncidentTracker::replaceGuesses(OpenIncident& open, const Problem& stop)
+{
+    RecordedIncident& incident = open.incident;
+    const bool isGuess = isBlockingGuess(incident);
+    const bool isDatedTooEarly = isGuess && Milliseconds(stop.startedAtMs - incident.startedMs) > threshold::slack;
+    const bool changesKind = isGuess && stop.kind != incident.kind;
+    if (!isDatedTooEarly && !changesKind && open.number != 0)
+        return;
+
+    if (isDatedTooEarly)
+        incident.startedMs = stop.startedAtMs;
+    if (changesKind)
+        incident.rule.clear(); // add() then describes it anew, however severe the guess was
+    m_hasNews = true;
+
+    // A guess has ended early if the accesses paused.
+    const auto isOfStop = [&stop](const IncidentHold& hold) {
+        const auto lock = std::ranges::find_if(stop.locks, [&](const SharedLock& one) { return one->key == hold.key; });
+        return hold.endedMs == 0 && lock != stop.locks.end() && fingerprintOfHold(**lock) == hold.fingerprint;
+    };
+    const auto isEndedGuess = [&](const RecordedIncident& ended) {
+        return isBlockingGuess(ended) && ended.isUnconfirmed && ended.database == stop.database
+            && Milliseconds(stop.startedAtMs - ended.lastSeenMs) <= threshold::mistakeLifetime && !ended.holds.isEmpty()
+            && std::ranges::all_of(ended.holds, isOfStop);
+    };
+    while (m_ended.takeFirst(isEndedGuess)) { }
+}
+
+/// A hold looks blocking until its first renewal is seen. That guess leaves no entry.
+void IncidentTracker::withdrawGuesses(const ProblemReport& report)
+{
+    QSet<LockPlace> renewed;
+    for (const Problem& problem : report.problems) {
+        for (qsizetype i = 0; problem.isOnlyOfStandbys && problem.isCurrent() && i < problem.keys.size(); ++i)
+            renewed.insert({ problem.database, problem.keys.at(i) });
+    }
+    if (renewed.isEmpty())
+        return;
+
+    m_open.remove_if([&](const OpenIncident& open) {
+        const RecordedIncident& incident = open.incident;
+        const auto isRenewed = [&](const QByteArray& key) { return renewed.contains({ incident.database, key }); };
+        const bool restsOnAccesses = isBlockingGuess(incident) && incident.waiters < 0 && incident.isUnconfirmed;
+        if (open.isSeen || !restsOnAccesses || !std::ranges::all_of(incident.keys, isRenewed))
+            return false;
+
+        forgetKeysOf(open);
+        m_hasNews = true;
+        return true;
+    });
+}
+
+void IncidentTracker::enter(Problem& problem, const ProblemReport& report)
+{
+    OpenIncident& open = entryFor(problem, report);
+    if (isDatedByLastRenewal(problem))
+        replaceGuesses(open, problem);
+    const auto before = essentialsOfIncident(open.incident);
+    add(open, problem, m_now.wallMs);
+    m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
+    refreshServers(open.incident.servers, report.servers);
+    // Until a new server has been scanned, the report still has the locks of the previous one.
+    if (m_seesLocks && addSuccessorServers(open.incident, report.servers))
+        m_hasNews = true;
+    noteKeyCount(open);
+    if (open.number == 0) {
+        open.number = ++m_lastNumber;
+        open.wasUndeclared = !isIncidentDeclared(open.incident);
+    }
+    problem.entry = open.number;
+    if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)
+        problem.startedAtMs = open.incident.startedMs;
+}
+
 bool IncidentTracker::update(ProblemReport& report)
 {
     m_now = { report.takenAt, report.takenAtMs };
@@ -401,23 +477,10 @@ bool IncidentTracker::update(ProblemReport& report)
             noteResolved(problem);
             continue;
         }
-        OpenIncident& open = entryFor(problem, report);
-        const auto before = essentialsOfIncident(open.incident);
-        add(open, problem, m_now.wallMs);
-        m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
-        refreshServers(open.incident.servers, report.servers);
-        // Until a new server has been scanned, the report still has the locks of the previous one.
-        if (m_seesLocks && addSuccessorServers(open.incident, report.servers))
-            m_hasNews = true;
-        noteKeyCount(open);
-        if (open.number == 0) {
-            open.number = ++m_lastNumber;
-            open.wasUndeclared = !isIncidentDeclared(open.incident);
-        }
-        problem.entry = open.number;
-        if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)
-            problem.startedAtMs = open.incident.startedMs;
+        if (!problem.isOnlyOfStandbys)
+            enter(problem, report);
     }
+    withdrawGuesses(report);
     if (m_seesLocks)
         m_holds.endUnconfirmed(m_now);
     m_hasNews = m_holds.takeHasEnded() || m_hasNews;

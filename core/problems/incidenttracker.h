@@ -68,6 +68,9 @@ private:
     [[nodiscard]] OpenIncident* findCommonStop(const Problem& problem);
     [[nodiscard]] OpenIncident* findInterrupted(const Problem& problem);
     [[nodiscard]] OpenIncident* reopen(const std::function<bool(const RecordedIncident&)>& matches);
+    void replaceGuesses(OpenIncident& open, const Problem& stop);
+    void withdrawGuesses(const ProblemReport& report);
+    void enter(Problem& problem, const ProblemReport& report);
     void add(OpenIncident& open, const Problem& problem, qint64 nowMs);
     void noteKeyCount(OpenIncident& open);
     [[nodiscard]] bool isOver(OpenIncident& open, qint64 nowMs) const;

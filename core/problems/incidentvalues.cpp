@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/incidentvalues.h"
 
+#include "assessment/results/urgency.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
@@ -51,6 +52,8 @@ qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs)
 void addProblemMeasurements(RecordedIncident& incident, const Problem& problem, qint64 nowMs)
 {
     incident.liveness = problem.verdict.liveness;
+    if (problem.kind == incident.kind)
+        incident.isStopEarly = isEarlyStop(problem.rule, problem.verdict);
     incident.lastSeenMs = std::max({ incident.lastSeenMs, incident.startedMs, lastEvidenceMs(problem, nowMs) });
     if (problem.values.expiries.count > 0)
         incident.expiries = problem.values.expiries;
@@ -83,6 +86,7 @@ RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdent
     incident.rule = ruleName(problem.rule);
     incident.severity = problem.severity;
     incident.certainty = problem.certainty;
+    incident.isStopEarly = isEarlyStop(problem.rule, problem.verdict);
     incident.servers = servers;
     incident.database = problem.database;
     incident.keys = problem.keys.mid(0, RecordedIncident::mostNamed);

@@ -38,6 +38,7 @@ struct RecordedIncident {
     TraceSeverity severity = TraceSeverity::Warning;
     TraceCertainty certainty = TraceCertainty::Probable;
     Liveness liveness = Liveness::Unknown; ///< as last seen
+    bool isStopEarly = false; ///< isEarlyStop(), as last seen
 
     QList<ServerIdentity> servers;
     ServerOrigin origin = ServerOrigin::ThisServer; ///< of `servers`, as its reader has found; not stored

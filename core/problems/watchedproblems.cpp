@@ -3,6 +3,8 @@
 
 #include "assessment/results/commonstop.h"
 #include "assessment/thresholds.h"
+#include "assessment/unconfirmedblocking.h"
+#include "problems/incidentstate.h"
 #include "problems/observationperiod.h"
 #include "problems/problemtally.h"
 
@@ -33,6 +35,11 @@ bool isSinglePastExpiry(const Problem& problem, const LockAccount& account)
 
     const LockAccount::Totals* group = account.totalsOf(problem.database, problem.keys.value(0));
     return group && group->lastReleasedMs > expiries.lastMs;
+}
+
+bool isProblemOfStandbys(const Problem& problem)
+{
+    return problem.remembered ? isOnlyOfStandbys(incidentOfRemembered(problem)) : mayOnlyHaveStandbys(problem);
 }
 
 void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
@@ -147,6 +154,10 @@ void WatchedProblems::update(const EvidenceMoment& now, bool withGroups)
     if (m_trace)
         m_log.endHoldsOf(*m_trace);
     m_report = m_log.find(trace(), now);
+    if (m_groups) {
+        for (Problem& problem : m_report.problems)
+            problem.isOnlyOfStandbys = isProblemOfStandbys(problem);
+    }
     if (withGroups && m_groups)
         addWatchedGroups(m_report, m_log.finder(), m_recalled, *m_groups, trace());
     m_isChanged = m_log.enter(m_report) || m_isChanged;
@@ -168,6 +179,10 @@ void WatchedProblems::save(bool isForced)
 ProblemReport WatchedProblems::view() const
 {
     ProblemReport result = m_report;
+    // Alerts and metrics still count such a problem. A view has only the lead of its group.
+    std::erase_if(result.problems, isProblemOfStandbys);
+    std::erase_if(result.settled, isProblemOfStandbys);
+
     // Memory decides which of the problems before this watch concern it, such as only those of this server.
     std::erase_if(result.settled, [this](const Problem& problem) {
         const bool isEarlier = m_hasStoredEntries && problem.remembered && problem.endedAtMs < m_startedMs;

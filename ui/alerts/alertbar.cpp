@@ -4,6 +4,7 @@
 #include "base/platform/desktop/notificationservice.h"
 #include "common/lockrequest.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -21,8 +22,11 @@ namespace {
 constexpr QLatin1StringView stuckLocksFilter("stuck:");
 
 /// Says "No alerts" only when the rules were evaluated for all locks and nothing speaks against it.
-QString alertSummary(const AlertWatch& alerts)
+QString alertSummary(const AlertWatch& alerts, const ProblemTally& tally)
 {
+    // As on the tab. One problem can have many alerts, which are marks on its row.
+    if (tally.problems > 0)
+        return AlertBar::tr("%Ln problems", nullptr, int(tally.problems));
     if (const qsizetype firing = alerts.firingCount(); firing > 0)
         return AlertBar::tr("%Ln alerts", nullptr, int(firing));
     if (alerts.isBlind())
@@ -38,9 +42,10 @@ QString alertSummary(const AlertWatch& alerts)
 
 } // namespace
 
-AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
+AlertBar::AlertBar(const AlertWatch& alerts, const SessionTrace& trace, QWidget* parent)
     : QWidget(parent)
     , m_alerts(alerts)
+    , m_trace(trace)
     , m_summary(textLabel({}, this))
     , m_remarks(textLabel({}, this))
     , m_showStuck(new QPushButton(tr("Show the possibly stuck locks"), this))
@@ -72,6 +77,7 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
     m_trouble->setDismissible(true);
     layout->addWidget(m_trouble);
     connect(&alerts, &AlertWatch::changed, this, &AlertBar::refresh);
+    connect(&trace, &SessionTrace::tallyChanged, this, &AlertBar::refresh);
     connect(&Presentation::instance(), &Presentation::changed, this, &AlertBar::refresh);
     refresh();
 }
@@ -82,7 +88,7 @@ void AlertBar::refresh()
     const bool isPresenting = Presentation::isOn();
     for (const QList<QPushButton*> buttons = findChildren<QPushButton*>(); QPushButton * button : buttons)
         button->setHidden(isPresenting);
-    m_summary->setText(alertSummary(m_alerts));
+    m_summary->setText(alertSummary(m_alerts, m_trace.tally()));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
     // Firing alerts get the room.
     const bool qualifiesSummary = m_alerts.firingCount() == 0 || !m_alerts.remarks().coverage.isComplete();

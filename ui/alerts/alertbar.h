@@ -10,13 +10,14 @@ namespace lockscope {
 
 class AlertWatch;
 class MessageStrip;
+class SessionTrace;
 
-/// The state of alerting, with the buttons for its rules and silences. GUI thread.
+/// The number of problems or else the state of alerting, with the buttons for its rules and silences. GUI thread.
 class AlertBar final : public QWidget {
     Q_OBJECT
 public:
-    /// `alerts` outlives it.
-    explicit AlertBar(const AlertWatch& alerts, QWidget* parent = nullptr);
+    /// `alerts` and `trace` outlive it.
+    AlertBar(const AlertWatch& alerts, const SessionTrace& trace, QWidget* parent = nullptr);
 
 Q_SIGNALS:
     void silencesWanted();
@@ -26,6 +27,7 @@ private:
     void refresh();
 
     const AlertWatch& m_alerts;
+    const SessionTrace& m_trace;
     QLabel* m_summary;
     QLabel* m_remarks;
     QPushButton* m_showStuck;

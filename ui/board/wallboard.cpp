@@ -116,8 +116,7 @@ void WallBoard::showProblems()
     const QString remark = tally.state == ProblemTally::State::Incomplete ? tr("so far") : QString();
     if (tally.problems > 0 && !problems.empty()) {
         m_problems->show(problemCountText(tally), urgencyTone(tally.worst),
-            tr("%1: %2").arg(
-                problemTitle(problems.front().kind, urgencyOf(problems.front())), problemSubject(problems.front())));
+            tr("%1: %2").arg(problemTitle(problems.front()), problemSubject(problems.front())));
     } else {
         m_problems->show(problemCountText(tally), Tone::Neutral, remark);
     }

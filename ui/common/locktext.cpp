@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/holdage.h"
+#include "assessment/results/urgency.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
@@ -158,9 +159,12 @@ QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
     QStringList lines { lockStateReason(record, link, now) };
     lines += LockWords::tr("The server confirmed the token and TTL %1 ago.").arg(ageText(record.verifiedAt, now));
     const Assessment verdict = assess(record, now);
-    if (verdict.problem)
-        lines.prepend(LockWords::tr("%1: %2", "kind of problem and its evidence")
-                          .arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)));
+    if (verdict.problem) {
+        const QString title = isEarlyStop(verdict.rule, verdict)
+            ? problemTitle(*verdict.problem, verdict.isContended ? Urgency::Blocking : Urgency::Warning, true)
+            : problemKindTitle(*verdict.problem);
+        lines.prepend(LockWords::tr("%1: %2", "kind of problem and its evidence").arg(title, problemPhrase(verdict)));
+    }
     lines += LockWords::tr("Held for %1.").arg(heldText(record, now));
     lines += livenessText(record, verdict, now);
     lines += lockConfidenceText(record);

@@ -178,7 +178,7 @@ IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings
     m_splitter->setMinimumWidth(m_card->minimumWidth()); // else the page could not shrink until the card moves
     m_splitter->hide();
 
-    auto* alerting = new AlertBar(alerts.watch(), this);
+    auto* alerting = new AlertBar(alerts.watch(), session.trace(), this);
     m_export = buildExport();
     m_message->setDismissible(true);
     auto* top = addParts(new QHBoxLayout, { { alerting, 1 }, { m_export, 0, Qt::AlignTop } });
@@ -398,8 +398,8 @@ bool IncidentsPage::select(const std::function<bool(const TimelineEntry&)>& isWa
 void IncidentsPage::selectAlert(const QString& noticeId)
 {
     const bool isFound = select([&noticeId](const TimelineEntry& entry) {
-        return entry.finding && !entry.finding->alerts.isEmpty()
-            && (noticeId.isEmpty() || entry.finding->alerts.first().id == noticeId);
+        const auto isWanted = [&noticeId](const Notice& alert) { return noticeId.isEmpty() || alert.id == noticeId; };
+        return entry.finding && std::ranges::any_of(entry.finding->alerts, isWanted);
     });
     m_selectsFirst = m_selectsFirst && !isFound;
 }

@@ -140,8 +140,8 @@ void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now, const
     const Urgency urgency = urgencyOf(problem);
     m_isAboutHold = false;
     m_tone = urgencyTone(urgency);
-    m_heading->setState(m_tone, toneIcon(m_tone),
-        urgency == Urgency::WorthChecking ? urgencyText(urgency) : problemTitle(problem.kind, urgency));
+    m_heading->setState(
+        m_tone, toneIcon(m_tone), urgency == Urgency::WorthChecking ? urgencyText(urgency) : problemTitle(problem));
     setAccessibleName(m_heading->text());
     setField(m_evidence, problemEvidence(problem, now).join(u' '));
     setField(m_keys, problemSubject(problem));

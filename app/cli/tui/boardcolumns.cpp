@@ -2,6 +2,7 @@
 #include "cli/tui/boardcolumns.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/card/lockverdict.h"
 #include "base/durationtext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
@@ -35,7 +36,7 @@ std::vector<LockColumn> columnsThatFit(int cells, const WatchStatus& status)
 QString boardStateText(const LockRecord& lock)
 {
     if (const std::optional<ProblemKind> problem = lockProblem(lock); problem && lock.state != LockState::Stale)
-        return problemKindTitle(*problem).toLower();
+        return assess(lock).isStopEarly ? lockVerdictOf(lock).word : problemKindTitle(*problem).toLower();
     if (isProbablyStuck(lock) && lock.state != LockState::Stale)
         return Cli::tr("stuck?");
     const LockVotes* votes = lock.extras->votes.get();

@@ -280,10 +280,11 @@ void setProblemVerdict(LockCard& card, const Problem& problem)
         card.verdict = urgencyText(urgency);
         card.tone = CardTone::Muted;
     } else if (problem.hasEnded()) {
-        card.verdict = problemKindTitle(problem.kind);
+        card.verdict
+            = isEarlyStop(problem.rule, problem.verdict) ? problemTitle(problem) : problemKindTitle(problem.kind);
         card.tone = CardTone::Muted;
     } else {
-        card.verdict = problemTitle(problem.kind, urgency);
+        card.verdict = problemTitle(problem);
         card.tone = urgency == Urgency::Blocking ? CardTone::Critical : CardTone::Warning;
     }
 }

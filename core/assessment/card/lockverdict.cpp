@@ -20,7 +20,8 @@ std::optional<LockVerdict> verdictOfWarning(const LockRecord& lock)
 
     const bool blocks
         = verdict.problem == ProblemKind::Deadlock || (verdict.isContended && !isBlockingUnconfirmed(lock, verdict));
-    return LockVerdict { problemTitle(*verdict.problem, blocks ? Urgency::Blocking : Urgency::Warning).toLower(),
+    const Urgency urgency = blocks ? Urgency::Blocking : Urgency::Warning;
+    return LockVerdict { problemTitle(*verdict.problem, urgency, isEarlyStop(verdict.rule, verdict)).toLower(),
         blocks ? CardTone::Critical : CardTone::Warning };
 }
 

@@ -483,6 +483,18 @@ MaybeDoubt renewedHoldDoubt(const GroupCase& group, const ProblemReport& report)
     return doubt;
 }
 
+MaybeDoubt standbyDoubt(const GroupCase& group, SteadyTime now)
+{
+    if (!group.standbys)
+        return {};
+    const LockRecord& lock = *group.standbys->locks.front();
+    return GroupDoubt { { .cause = LeadCause::Standbys,
+                            .count = group.standbyKeys.size(),
+                            .durationMs = group.standbys->verdict.heldFor.count(),
+                            .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1 },
+        group.standbyKeys };
+}
+
 /// A hold that has only just begun is ordinary turnover. One that fills most of the observation was not seen to work.
 bool fillsObservation(Milliseconds held, const ProblemReport& report)
 {
@@ -637,10 +649,10 @@ std::optional<GroupDoubt> doubtAbout(
     MaybeDoubt strongest;
     if (!group.remarkedKeys.isEmpty())
         strongest = GroupDoubt { { .cause = LeadCause::Remark }, group.remarkedKeys };
-    for (const MaybeDoubt& doubt :
-        { failingDoubt(group), unservedDoubt(group, report), unbalancedDoubt(group, report), earlyReleaseDoubt(group),
-            stalledJobDoubt(group), stoppedDoubt(group, report), openHoldDoubt(group, report.takenAt),
-            possibleLockDoubt(group, report.takenAt), renewedHoldDoubt(group, report) }) {
+    for (const MaybeDoubt& doubt : { failingDoubt(group), unservedDoubt(group, report), unbalancedDoubt(group, report),
+             earlyReleaseDoubt(group), stalledJobDoubt(group), stoppedDoubt(group, report),
+             openHoldDoubt(group, report.takenAt), possibleLockDoubt(group, report.takenAt),
+             renewedHoldDoubt(group, report), standbyDoubt(group, report.takenAt) }) {
         if (doubt && (!strongest || doubt->lead.cause < strongest->lead.cause))
             strongest = doubt;
     }

@@ -28,6 +28,8 @@ struct GroupCase {
     bool hasRecentWarning = false; ///< false: the warnings were over before the observation began
     bool areExpiriesReported = false; ///< by a warning
     QList<QByteArray> remarkedKeys {}; ///< that an `info` problem names, unless the group's role explains it
+    const Problem* standbys = nullptr; ///< the first with Problem::isOnlyOfStandbys
+    QList<QByteArray> standbyKeys {}; ///< that such problems name
 };
 
 struct GroupDoubt {

@@ -76,6 +76,14 @@ bool isRemarkExplained(const Problem& problem, const GroupSummary& group)
         || (group.role == LockRole::Throttle && group.roleSource != RoleSource::Observed);
 }
 
+void addStandbysToCase(GroupCase& group, const Problem& problem, const QByteArray& key)
+{
+    if (problem.hasEnded() || problem.remembered || problem.locks.empty())
+        return;
+    group.standbys = group.standbys ? group.standbys : &problem;
+    addResultKey(group.standbyKeys, key);
+}
+
 void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
 {
     for (const Problem& problem : report.problems) {
@@ -85,7 +93,9 @@ void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
             || problem.ending == HoldEnd::Expired;
         for (const QByteArray& key : problem.keys) {
             GroupCase& group = cases.ofKey(problem.database, key);
-            if (problem.severity != TraceSeverity::Info) {
+            if (problem.isOnlyOfStandbys) {
+                addStandbysToCase(group, problem, key);
+            } else if (problem.severity != TraceSeverity::Info) {
                 addResultKey(group.warnedKeys, key);
                 group.hasRecentWarning = group.hasRecentWarning || !isEarlier;
                 group.areExpiriesReported = group.areExpiriesReported || isAboutExpiries;

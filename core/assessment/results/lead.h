@@ -45,6 +45,7 @@ enum class LeadCause : quint8 {
     ManySilentHolds,
     RenewedBeyondPeers,
     WaitersUnseen,
+    Standbys,
     Remark,
 };
 /// `failing`, `unserved`, `unbalanced`, `job_record`, `stopped`, `open_hold`, `remark`: the JSON field `reason`.

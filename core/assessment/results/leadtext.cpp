@@ -222,10 +222,19 @@ LeadText nobodyServedLeadText(const Lead& lead)
         LeadWords::tr("Check whether the holder is running and making progress.") };
 }
 
+LeadText standbyLeadText()
+{
+    return { {}, LeadWords::tr("The renewals are on time, and other clients keep trying or reading."),
+        LeadWords::tr("Those clients may be standbys or dashboards."),
+        LeadWords::tr("If they are standbys, declare the role leader. Otherwise, check the holder's progress.") };
+}
+
 LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
 {
     if (lead.cause == LeadCause::NobodyServed)
         return nobodyServedLeadText(lead);
+    if (lead.cause == LeadCause::Standbys)
+        return standbyLeadText();
 
     LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
         LeadWords::tr("Check whether that job is running.") };
@@ -273,9 +282,9 @@ LeadText remarkLeadText(const Problem* problem)
         LeadWords::tr("Check whether the application expects this behavior.") };
 }
 
-bool isDecidedByLaterHolds(LeadCause cause)
+bool isDecidedByDiagnosis(LeadCause cause)
 {
-    return cause == LeadCause::Expiries || cause == LeadCause::StrayReleases;
+    return cause == LeadCause::Expiries || cause == LeadCause::StrayReleases || cause == LeadCause::Standbys;
 }
 
 QString leadCommand(const GroupSummary& group, const CommandTarget& target)
@@ -283,13 +292,14 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
     const LeadCause cause = group.lead.cause;
     if (group.keys.isEmpty() || target.isLastDiagnosis())
         return {};
-    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing || cause == LeadCause::JobUnclaimed) {
+    if ((isAboutOpenHolds(cause) && !isDecidedByDiagnosis(cause)) || cause == LeadCause::JobMissing
+        || cause == LeadCause::JobUnclaimed) {
         // `show` would only advise the same diagnosis again.
         if (group.keys.contains(target.diagnosedKey))
             return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     }
-    if (!isDecidedByLaterHolds(cause) || target.hasJustDiagnosed(group.keys.first()))
+    if (!isDecidedByDiagnosis(cause) || target.hasJustDiagnosed(group.keys.first()))
         return {};
     // The next hold of the group may have another key.
     const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
@@ -357,7 +367,7 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     if (lead.database != 0)
         text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
     text.command = leadCommand(lead, target);
-    text.needsDiagnosis = !text.command.isEmpty() && isDecidedByLaterHolds(cause);
+    text.needsDiagnosis = !text.command.isEmpty() && isDecidedByDiagnosis(cause);
     return text;
 }
 
@@ -372,6 +382,7 @@ QString openHoldPhrase(const Lead& lead)
         return LeadWords::tr("the key may be a lock, and does not change");
     case LeadCause::RenewedBeyondPeers:
     case LeadCause::WaitersUnseen:
+    case LeadCause::Standbys:
         return LeadWords::tr("the key is renewed, but never released");
     case LeadCause::RefusingHold:
     case LeadCause::SilentHold:

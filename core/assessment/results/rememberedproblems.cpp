@@ -3,6 +3,7 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/advice/fittingrole.h"
+#include "assessment/problemage.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/rules/periodrules.h"
 #include "base/durationtext.h"
@@ -52,8 +53,9 @@ bool removeObservedPart(Problem& remembered, const std::vector<ObservedProblem>&
         const ProblemMatch match = compareProblems(own.identity, identity);
         if (!coversRemembered(*own.problem, remembered, match))
             continue;
-        // A restart of Lockscope does not make a problem younger.
-        if (match == ProblemMatch::Same && remembered.state() != ProblemState::Ended
+        // A restart of Lockscope does not make a problem younger. Only the age of a hold has dated a blocking one.
+        const bool isDatedBetter = remembered.rule == Rule::NoHandover && isDatedByLastRenewal(*own.problem);
+        if (match == ProblemMatch::Same && !isDatedBetter && remembered.state() != ProblemState::Ended
             && (own.problem->startedAtMs == 0 || own.problem->startedAtMs > remembered.startedAtMs))
             own.problem->startedAtMs = remembered.startedAtMs;
         if (!hasParts)

@@ -20,7 +20,8 @@ size_t hashOfProblemStates(const ProblemReport& report)
 {
     size_t hash = 0;
     for (const Problem& problem : report.problems)
-        hash = qHashMulti(hash, problem.keys, int(problem.kind), int(problem.severity), problem.hasEnded());
+        hash = qHashMulti(
+            hash, problem.keys, int(problem.kind), int(problem.severity), problem.hasEnded(), problem.isOnlyOfStandbys);
     return hash;
 }
 

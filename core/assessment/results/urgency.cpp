@@ -25,10 +25,19 @@ Urgency urgencyOf(const Problem& problem)
     return isKnownToBlock(problem) ? Urgency::Blocking : Urgency::Warning;
 }
 
-QString problemTitle(ProblemKind kind, Urgency urgency)
+bool isEarlyStop(Rule rule, const HoldFacts& facts) { return rule == Rule::RenewalsStopped && facts.isStopEarly; }
+
+QString problemTitle(ProblemKind kind, Urgency urgency, bool isStopEarly)
 {
+    if (kind == ProblemKind::Abandoned && isStopEarly)
+        return urgency == Urgency::Blocking ? problemKindTitle(ProblemKind::Blocking) : UrgencyWords::tr("Not renewed");
     return kind == ProblemKind::Blocking && urgency != Urgency::Blocking ? UrgencyWords::tr("Possibly blocking")
                                                                          : problemKindTitle(kind);
+}
+
+QString problemTitle(const Problem& problem)
+{
+    return problemTitle(problem.kind, urgencyOf(problem), isEarlyStop(problem.rule, problem.verdict));
 }
 
 QString urgencyText(Urgency urgency)

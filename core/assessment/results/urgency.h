@@ -15,8 +15,12 @@ enum class Urgency : quint8 {
     Blocking, ///< a problem that blocks clients
 };
 [[nodiscard]] Urgency urgencyOf(const Problem& problem);
-/// Translated: the title of the kind, or `Possibly blocking` unless clients are known to be blocked.
-[[nodiscard]] QString problemTitle(ProblemKind kind, Urgency urgency);
+/// Whether locks have stopped together, while their holder is not gone and more than half of their lease is left.
+[[nodiscard]] bool isEarlyStop(Rule rule, const HoldFacts& facts);
+/// Translated: the title of the kind, or `Possibly blocking` unless clients are known to be blocked. An early stop is
+/// `Not renewed`, or `Blocking` if it blocks clients.
+[[nodiscard]] QString problemTitle(ProblemKind kind, Urgency urgency, bool isStopEarly = false);
+[[nodiscard]] QString problemTitle(const Problem& problem);
 /// Translated: `Worth checking`, `Warning`, `Blocks clients`. Empty for Urgency::None.
 [[nodiscard]] QString urgencyText(Urgency urgency);
 /// Whether the problem is only that standbys retry a lock that probably belongs to a leader.

@@ -102,10 +102,10 @@ QString incidentLocksText(const Problem& problem)
     return group.isEmpty() ? problemSubject(problem) : group;
 }
 
-void nameProblem(IncidentRow& row, ProblemKind kind, Urgency urgency)
+void nameProblem(IncidentRow& row, ProblemKind kind, Urgency urgency, bool isStopEarly)
 {
     static constexpr std::array tones { CardTone::Muted, CardTone::Muted, CardTone::Warning, CardTone::Critical };
-    row.verdict = urgency == Urgency::WorthChecking ? urgencyText(urgency) : problemTitle(kind, urgency);
+    row.verdict = urgency == Urgency::WorthChecking ? urgencyText(urgency) : problemTitle(kind, urgency, isStopEarly);
     row.tone = tones.at(size_t(urgency));
 }
 
@@ -264,7 +264,8 @@ IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& repo
         .isOngoing = state == ProblemState::Current };
     const Notice alert = entry.alerts.value(0);
     if (entry.problem) {
-        nameProblem(row, entry.problem->kind, urgencyOfListed(*entry.problem, entry.incident));
+        nameProblem(row, entry.problem->kind, urgencyOfListed(*entry.problem, entry.incident),
+            isEarlyStop(entry.problem->rule, entry.problem->verdict));
         row.locks = incidentLocksText(*entry.problem);
     } else if (entry.incident) {
         Problem named;
@@ -275,7 +276,7 @@ IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& repo
         if (entry.incident->isAlertOnly)
             nameAlert(row, alert);
         else
-            nameProblem(row, entry.incident->kind, urgencyOf(*entry.incident));
+            nameProblem(row, entry.incident->kind, urgencyOf(*entry.incident), entry.incident->isStopEarly);
     } else {
         nameAlert(row, alert);
         row.locks = alert.locks.isEmpty() ? alert.cause : problemSubject(locksOfAlert(alert));

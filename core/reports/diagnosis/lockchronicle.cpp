@@ -524,11 +524,10 @@ bool ChronicleWriter::tellMistake()
     m_result.urgency = urgencyOf(*m_problem);
     m_result.isAboutCurrentHolds = isStuck;
     if (m_sources.hidesClients) {
-        m_result.sentence = problemTitle(m_problem->kind, m_result.urgency);
+        m_result.sentence = problemTitle(*m_problem);
         return true;
     }
-    m_result.sentence
-        = ChronicleText::tr("%1: %2.").arg(problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
+    m_result.sentence = ChronicleText::tr("%1: %2.").arg(problemTitle(*m_problem), problemSummary(*m_problem));
     CommandTarget target;
     target.isTraceRefused = isTraceRefused(m_sources.trace);
     const NextStep step = nextSteps(*m_problem, target, 1).value(0);

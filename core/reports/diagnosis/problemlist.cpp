@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 
 namespace lockscope {
 
@@ -96,11 +97,19 @@ bool isOpenEntry(const ProblemListEntry& entry)
     return entry.endedMs == 0 || std::ranges::any_of(entry.alerts, hasFiredAndLasts);
 }
 
+/// An entry shows the state of its first alert, and offers to silence it. The next one then takes its place.
+bool isMorePressingAlert(const Notice& one, const Notice& other)
+{
+    const auto rank = [](const Notice& alert) {
+        return std::tuple(hasFiredAndLasts(alert), alert.state != NoticeState::Resolved, !alert.silenced);
+    };
+    return rank(one) > rank(other);
+}
+
 void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& alerts)
 {
     for (const Notice& alert : alerts) {
         const bool isResolved = alert.state == NoticeState::Resolved;
-        // Only an entry's first alert can be silenced, so each further one that has fired is an entry of its own.
         // The alert's text describes its first lock, so the entries of that lock are preferred. Among them, one that
         // lasts comes first, and then the one that began last.
         auto owner = entries.end();
@@ -109,21 +118,17 @@ void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& a
                 entry.endedMs == 0 || entry.problem ? std::numeric_limits<qint64>::max() : entry.startedMs);
         };
         for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
-            if (isAlertOfEntry(alert, *entry)
-                && (!hasFiredAndLasts(alert) || entry->alerts.isEmpty()
-                    || !hasFiredAndLasts(entry->alerts.constFirst()))
-                && (owner == entries.end() || claim(*entry) > claim(*owner)))
+            if (isAlertOfEntry(alert, *entry) && (owner == entries.end() || claim(*entry) > claim(*owner)))
                 owner = entry;
         }
         if (owner == entries.end())
             entries.append(
                 { .alerts = { alert }, .startedMs = alert.sinceMs, .endedMs = isResolved ? alert.changedMs : 0 });
         else
-            owner->alerts.insert(isResolved || std::ranges::any_of(std::as_const(owner->alerts), hasFiredAndLasts)
-                    ? owner->alerts.size()
-                    : 0,
-                alert);
+            owner->alerts.append(alert);
     }
+    for (ProblemListEntry& entry : entries)
+        std::stable_sort(entry.alerts.begin(), entry.alerts.end(), isMorePressingAlert);
 }
 
 } // namespace

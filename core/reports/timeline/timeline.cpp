@@ -118,9 +118,21 @@ bool joinAlertToOutage(QList<TimelineEntry>& entries, const TimelineEntry& alert
     return false;
 }
 
+/// A recorder and a diagnosis store the guess about a healthy holder. Only an alert for it is an event.
+QList<RecordedIncident> withoutStandbys(QList<RecordedIncident> incidents)
+{
+    const auto isUnalerted
+        = [](const RecordedIncident& incident) { return isOnlyOfStandbys(incident) && incident.alerts.isEmpty(); };
+    incidents.removeIf(isUnalerted);
+    for (RecordedIncident& incident : incidents)
+        incident.isAlertOnly = incident.isAlertOnly || isOnlyOfStandbys(incident);
+    return incidents;
+}
+
 void addFindingEntries(QList<TimelineEntry>& entries, const TimelineSources& sources)
 {
-    const QList<ProblemListEntry> findings = problemList(sources.report, sources.past.incidents, sources.alerts);
+    const QList<ProblemListEntry> findings
+        = problemList(sources.report, withoutStandbys(sources.past.incidents), sources.alerts);
     for (const ProblemListEntry& finding : findings) {
         if (finding.lead)
             continue;
@@ -147,7 +159,7 @@ bool isLeadPartOfProblem(const NotedLead& lead, const QList<TimelineEntry>& entr
     const bool isOfExpiries = lead.group.lead.cause == LeadCause::Expiries;
     if (isOfExpiries && hasShortLeaseEntry(entries, { lead.group.database, lead.group.glob }, lead.atMs, lead.atMs))
         return true;
-    if (lead.isListed && !(isOfExpiries && lead.group.lead.count == 1))
+    if (lead.isListed && !(isOfExpiries && lead.expiries() == 1))
         return false;
 
     const qint64 lastMs = lead.isEvent ? lead.atMs : lead.listedUntilMs;
@@ -176,7 +188,10 @@ void addLeadEntries(QList<TimelineEntry>& entries, const TimelineNotes& notes)
         if (isLeadPartOfProblem(lead, entries))
             continue;
 
-        const QByteArray kind = "lead " + QByteArray::number(lead.isEvent ? int(lead.group.lead.cause) : -1);
+        QByteArray kind = "lead " + QByteArray::number(lead.isEvent ? int(lead.group.lead.cause) : -1);
+        // The notes have already joined the expiries of a series.
+        if (lead.group.lead.cause == LeadCause::Expiries)
+            kind += '.' + QByteArray::number(lead.listedFromMs);
         TimelineEntry entry { .id = timelineIdOf(kind, lead.group.database, lead.group.glob), .atMs = lead.atMs };
         if (lead.isEvent || !lead.isListed)
             entry.endedMs = lead.isEvent ? lead.atMs : lead.listedUntilMs;

@@ -6,6 +6,7 @@
 #include "assessment/results/leadtext.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/thresholds.h"
+#include "families/lockrole.h"
 #include "problemlines/problemcells.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/pagereport.h"
@@ -25,6 +26,9 @@ namespace {
 constexpr qsizetype mostTimelineNotes = 500;
 /// A doubt about a hold that is gone within this time was only the wait for its next sign of life.
 constexpr qint64 shortestKeptLeadMs = 15'000;
+/// More expiries of one group than these within this time are a series.
+constexpr qsizetype mostRareExpiries = 4;
+constexpr qint64 expirySeriesSpanMs = 3'600'000;
 
 template <typename Note> void dropOldestNotes(QList<Note>& notes)
 {
@@ -42,6 +46,43 @@ bool isLeadContinuedBy(const NotedLead& known, const NotedLead& lead, qint64 now
     const bool continues = lead.isEvent ? known.group.lead.cause == lead.group.lead.cause
                                         : known.isListed || nowMs - known.listedUntilMs <= problemGraceMs;
     return known.atMs != 0 && known.isEvent == lead.isEvent && continues;
+}
+
+/// `known`: the notes of the group's expiries, the latest first. Returns how many of them `lead` replaces. A rare
+/// expiry replaces none, because an operator needs its time to find the work that ran twice.
+qsizetype notesJoinedByExpiry(const NotedLead& lead, const QList<NotedLead*>& known)
+{
+    const NotedLead& latest = *known.constFirst();
+    const bool isSameEvent = Milliseconds(lead.atMs - latest.atMs) <= threshold::commonDeadline;
+    const auto isRecent = [&lead](const NotedLead* one) { return lead.atMs - one->atMs <= expirySeriesSpanMs; };
+    if (isSameEvent || (latest.isSeries && isRecent(&latest)))
+        return 1;
+
+    const qsizetype recent = std::ranges::count_if(known, isRecent);
+    return recent >= mostRareExpiries ? recent : 0;
+}
+
+/// Empties the notes that `lead` continues, and returns the earliest of them. `known`: the candidates, the latest
+/// first.
+NotedLead takeContinuedNote(NotedLead& lead, const QList<NotedLead*>& known)
+{
+    if (known.isEmpty())
+        return {};
+    if (lead.group.lead.cause != LeadCause::Expiries)
+        return std::exchange(*known.constFirst(), NotedLead());
+
+    const qsizetype joined = notesJoinedByExpiry(lead, known);
+    if (joined == 0) {
+        lead.earlierExpiries = known.constFirst()->group.lead.count;
+        return {};
+    }
+
+    NotedLead earliest;
+    for (qsizetype i = 0; i < joined; ++i)
+        earliest = std::exchange(*known.at(i), NotedLead());
+    lead.earlierExpiries = earliest.earlierExpiries;
+    lead.isSeries = earliest.isSeries || joined > 1;
+    return earliest;
 }
 
 /// `atMs` is 0 if the report does not date the lead.
@@ -77,6 +118,18 @@ void addExpiryFacts(NotedLead& lead, const NotedLead& earlier, const LockAccount
         lead.acquiredAgainMs = earlier.acquiredAgainMs;
     else if (wasFollowed && !totals->hasOtherKeys && totals->lastAcquiredMs >= lead.atMs)
         lead.acquiredAgainMs = totals->lastAcquiredMs;
+}
+
+/// The lead names all keys of its group that have expired, the latest first.
+void nameSingleExpiry(NotedLead& noted, const ProblemReport& report)
+{
+    if (noted.group.lead.cause != LeadCause::Expiries || noted.expiries() > 1 || noted.group.keys.size() <= 1)
+        return;
+    // The keys of pooled groups are not in that order.
+    if (groupPatternOf(noted.group.keys.constFirst()) != groupPatternOf(noted.group.keys.constLast()))
+        return;
+    noted.group.keys.resize(1);
+    noted.subject = leadText(noted.group, report).subject;
 }
 
 /// A lock that has had its slow holds from the start has not slowed down. The logs forget the time before a long spell,
@@ -181,10 +234,9 @@ void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& 
     QList<NotedLead> listed;
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& group : leads) {
         NotedLead lead = notedLeadOf(group, report);
-        const auto isContinued = [&](const NotedLead* known) { return isLeadContinuedBy(*known, lead, nowMs); };
-        const QList<NotedLead*> ofGroup = byGroup.values({ group.database, group.glob });
-        const auto continued = std::ranges::find_if(ofGroup, isContinued);
-        const NotedLead earlier = continued == ofGroup.end() ? NotedLead() : std::exchange(**continued, NotedLead());
+        QList<NotedLead*> known = byGroup.values({ group.database, group.glob });
+        known.removeIf([&](const NotedLead* one) { return !isLeadContinuedBy(*one, lead, nowMs); });
+        const NotedLead earlier = takeContinuedNote(lead, known);
 
         const bool isSameState = !lead.isEvent && earlier.group.lead.cause == group.lead.cause;
         if (earlier.atMs != 0 && (isSameState || lead.atMs == 0))
@@ -193,6 +245,7 @@ void TimelineNotes::followLeads(const ProblemReport& report, const LockAccount& 
         lead.listedFromMs = earlier.listedFromMs != 0 ? earlier.listedFromMs : nowMs;
         lead.listedUntilMs = nowMs;
         addExpiryFacts(lead, earlier, account, nowMs);
+        nameSingleExpiry(lead, report);
         listed += lead;
     }
 

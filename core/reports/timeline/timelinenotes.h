@@ -9,6 +9,8 @@
 #include <QList>
 #include <QStringList>
 
+#include <algorithm>
+
 // Times are wall clock, and texts are translated plain text.
 namespace lockscope {
 
@@ -26,6 +28,11 @@ struct NotedLead {
     qint64 listedUntilMs = 0;
     bool wasRenewed = false; ///< a hold that expired had been renewed
     qint64 acquiredAgainMs = 0; ///< of a group's only key, after its latest expiry; 0: not seen
+    qint64 earlierExpiries = 0; ///< those of the lead's count that earlier notes of the group have
+    bool isSeries = false; ///< of expiries, which further ones join
+
+    /// How many expiries this note stands for, if the lead is about expiries.
+    [[nodiscard]] qint64 expiries() const { return std::max<qint64>(group.lead.count - earlierExpiries, 1); }
 };
 
 /// A value.

@@ -78,7 +78,11 @@ TimelineRow serverHappening(const ServerEvent& event, bool namesServers, qint64 
 QString expiryHappeningSentence(const NotedLead& noted)
 {
     const Lead& lead = noted.group.lead;
-    if (lead.count > 1) {
+    if (noted.expiries() > 1 && noted.earlierExpiries > 0) {
+        return HappeningWords::tr("%1 holds of %2 expired instead of being released.")
+            .arg(QString::number(noted.expiries()), noted.subject);
+    }
+    if (noted.expiries() > 1) {
         return HappeningWords::tr("%1 of %2 holds of %3 expired instead of being released.")
             .arg(QString::number(lead.count), QString::number(lead.total), noted.subject);
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockverdict.h"
 #include "assessment/ledger/earlierholders.h"
+#include "assessment/results/urgency.h"
+#include "operations/release/batchholders.h"
 #include "support/assessedlocks.h"
 #include "table/lockfilter.h"
 
@@ -70,6 +73,9 @@ private Q_SLOTS:
     void onlyACommonStopIsAProblem();
     void aHostsLocksAreOneProblem();
     void theStuckFilterWaitsForHalfOfTheLease();
+    void anEarlyStopIsNotCalledAbandoned();
+    void missedRenewalsAloneCheckNothing_data();
+    void missedRenewalsAloneCheckNothing();
     void aStopWaitsForItsLastLocks();
     void irregularJobsDoNotStopTogether();
     void aRenewalLeavesTheStop();
@@ -155,6 +161,78 @@ void HolderStatesTest::theStuckFilterWaitsForHalfOfTheLease()
     QVERIFY(selects(u"stuck:"_s, "lock:late:0"));
     QVERIFY(!selects(u"stuck:"_s, "lock:early:0"));
     QVERIFY(selects(u"stuck:abandoned"_s, "lock:early:0"));
+}
+
+void HolderStatesTest::anEarlyStopIsNotCalledAbandoned()
+{
+    RenewedLocks locks;
+    for (int i = 0; i < 3; ++i) {
+        const QByteArray number = QByteArray::number(i);
+        locks.putSteady("lock:early:" + number, 80s);
+        locks.putSteady("lock:wanted:" + number, 5min);
+        locks.edit("lock:wanted:" + number).extras.set(&LockExtras::waiters, 1);
+        locks.putSteady("lock:late:" + number, 16min);
+    }
+    QCOMPARE(locks.warnings(), QList<qsizetype>({ 3, 3, 3 }));
+
+    const ProblemReport report = locks.diagnose(nullptr);
+    QStringList titles;
+    for (const Problem& problem : report.problems) {
+        QCOMPARE(problem.kind, ProblemKind::Abandoned);
+        QCOMPARE(lockVerdictOf(*problem.locks.front()).word, problemTitle(problem).toLower());
+        titles += QString(QString::fromUtf8(problem.keys.constFirst().chopped(2)) + u' ' + problemTitle(problem));
+    }
+    titles.sort();
+    QCOMPARE(titles, QStringList({ u"lock:early Not renewed"_s, u"lock:late Abandoned"_s, u"lock:wanted Blocking"_s }));
+}
+
+void HolderStatesTest::missedRenewalsAloneCheckNothing_data()
+{
+    QTest::addColumn<QString>("selected");
+    QTest::addColumn<QString>("checked");
+    QTest::newRow("stopped together") << u"together unknown"_s << QString();
+    QTest::newRow("half of the lease") << u"late unknown"_s << QString();
+    QTest::newRow("one slow item") << u"paused unknown"_s << QString();
+    QTest::newRow("beside a gone holder") << u"together late paused gone unknown alive"_s << u"gone"_s;
+    QTest::newRow("nobody has stopped") << u"unknown alive"_s << u"unknown"_s;
+}
+
+void HolderStatesTest::missedRenewalsAloneCheckNothing()
+{
+    QFETCH(QString, selected);
+    RenewedLocks locks;
+    // The dialog judges by the system's clock.
+    locks.clock.advance(
+        std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - locks.clock.now()) - 2s);
+    for (const char* key : { "lock:together", "lock:second", "lock:third" })
+        locks.putSteady(key, 80s);
+    locks.putSteady("lock:late", 16min);
+    locks.putSteady("lock:paused", 5min);
+    locks.putSteady("lock:alive", 1s);
+    locks.put("lock:unknown", "7f9c2ba4e88f827d616045507605853e", longLease.count());
+
+    locks.putSteady("lock:gone", 8min);
+    LockDoubts closed;
+    closed.link = HolderLink::Gone;
+    closed.lastConnected = locks.clock.now() - 8min;
+    closed.goneSince = closed.lastConnected + 5s;
+    locks.edit("lock:gone").extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(closed));
+    QVERIFY(locks.warnings().contains(3));
+    QCOMPARE(locks.verdict("lock:gone").liveness, Liveness::Gone);
+
+    const QStringList names = selected.split(u' ');
+    QList<ReleaseCandidate> candidates;
+    for (const QString& name : names)
+        candidates.emplace_back().seen = locks.shown("lock:" + name.toUtf8());
+    const BatchHolders holders(candidates);
+
+    QStringList checked;
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        QCOMPARE(candidates.at(i).excluded, holders.riskAt(i) != ReleaseRisk::None);
+        if (!candidates.at(i).excluded)
+            checked += names.at(i);
+    }
+    QTEST(checked.join(u' '), "checked");
 }
 
 void HolderStatesTest::aStopWaitsForItsLastLocks()

@@ -3,6 +3,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/multilocks.h"
+#include "assessment/unconfirmedblocking.h"
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
 #include "locks/names/keypattern.h"
@@ -279,6 +280,13 @@ QSet<QString> currentWarnings(const ProblemReport& report, bool onlyEntries = fa
     return warnings;
 }
 
+/// The window has only a lead for untraced accesses to a lock that is renewed on time.
+ProblemReport asInWindow(ProblemReport diagnosis)
+{
+    std::erase_if(diagnosis.problems, mayOnlyHaveStandbys);
+    return diagnosis;
+}
+
 QByteArray warningsText(const QSet<QString>& one, const QSet<QString>& other)
 {
     const QStringList first(one.cbegin(), one.cend());
@@ -547,7 +555,7 @@ void ScenariosTest::everyViewHasTheSameProblems()
         Replay replay(stage.workload, isTraced);
         replay.openWindow();
         replay.record();
-        const ProblemReport diagnosis = replay.diagnose();
+        const ProblemReport diagnosis = asInWindow(replay.diagnose());
         const QSet<QString> diagnosed = currentWarnings(diagnosis);
         const QSet<QString> shown = currentWarnings(replay.window());
         QVERIFY2(shown == diagnosed, warningsText(shown, diagnosed).constData());
@@ -580,8 +588,8 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
     QFETCH(const qsizetype, index);
     const Scenario& scenario = m_scenarios.at(index);
     Stage stage(scenario);
-    const QSet<QString> lasting
-        = currentWarnings(plainDiagnosisOf(scenario, false)) & currentWarnings(plainDiagnosisOf(scenario, true));
+    const QSet<QString> lasting = currentWarnings(asInWindow(plainDiagnosisOf(scenario, false)))
+        & currentWarnings(plainDiagnosisOf(scenario, true));
     QRandomGenerator random(m_seed + quint32(index));
     const auto files = std::make_shared<ModelFiles>();
     for (int session = 0; session < (lasting.isEmpty() ? 2 : 4); ++session) {

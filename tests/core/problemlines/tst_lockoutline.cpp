@@ -93,6 +93,7 @@ private Q_SLOTS:
     void onlyAStuckLockSuggestsARelease();
     void aRepeatedStepHasItsAgeInTheWindow();
     void theAnswerIsGoodOnlyAfterACompleteAssessment();
+    void onlyMissingLocksAreIncomplete();
     void theGreenLineEnds_data();
     void theGreenLineEnds();
     void aHintStaysAmongTheOpenedEntries();
@@ -248,6 +249,22 @@ void LockOutlineTest::theAnswerIsGoodOnlyAfterACompleteAssessment()
     QCOMPARE(watch.answers(tally).size(), 1);
     watch.report.coverage.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
     QCOMPARE(watch.answers(tally).value(1).note.sentence, u"Problems may be missed: waiters cannot be seen."_s);
+}
+
+void LockOutlineTest::onlyMissingLocksAreIncomplete()
+{
+    OutlinedWatch watch;
+    const ProblemTally tally { .state = ProblemTally::State::Incomplete, .groups = { .working = 1 } };
+    watch.report.coverage = Coverage(BlindSpot { BlindSpot::Kind::TraceNotRun, u"no trace"_s });
+    QCOMPARE(watch.answers(tally).at(0).note.title, u"No problems seen"_s);
+
+    watch.report.coverage.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
+    const AnswerNote unseen = watch.answers(tally).at(0).note;
+    QCOMPARE(unseen.title, u"No problems seen"_s);
+    QVERIFY(!unseen.isAllClear && unseen.sentence.contains(u"waiters cannot be seen"));
+
+    watch.report.coverage.add(unreadableKeysSpot(3));
+    QCOMPARE(watch.answers(tally).at(0).note.title, u"Incomplete"_s);
 }
 
 void LockOutlineTest::theGreenLineEnds_data()

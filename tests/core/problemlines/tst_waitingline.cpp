@@ -337,7 +337,7 @@ void WaitingLineTest::healthyWorkKeepsTheLineStill()
     LineStage stage(workers);
     stage.spread = spread;
     stage.run(600);
-    QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+    QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"No problems seen", qPrintable(stage.texts.join(u'\n')));
 }
 
 void WaitingLineTest::widelySpreadHoldsRarelyGetANote()
@@ -367,7 +367,7 @@ void WaitingLineTest::briefWaitsStayInActivity()
     stage.run(60);
     QCOMPARE(stage.waitingNotes, 60);
     QCOMPARE(stage.texts.size(), 1);
-    QCOMPARE(stage.line().title, u"Incomplete"_s);
+    QCOMPARE(stage.line().title, u"No problems seen"_s);
 }
 
 void WaitingLineTest::sustainedWaitingIsAmberAndHasItsStart()
@@ -384,7 +384,7 @@ void WaitingLineTest::sustainedWaitingIsAmberAndHasItsStart()
     stage.run(300);
     QCOMPARE(stage.texts.size(), 2);
     stage.workers = healthyLineWorkers();
-    QVERIFY(stage.secondsUntil(u"Incomplete"_s, 20) <= 20);
+    QVERIFY(stage.secondsUntil(u"No problems seen"_s, 20) <= 20);
 }
 
 void WaitingLineTest::waitingDoesNotFlickerAtItsLimit()
@@ -451,7 +451,7 @@ void WaitingLineTest::aSlowWorkerLeadsAndLeaves()
 
     stage.workers[2].holdMs = healthy.holdMs;
     stage.run(55);
-    QCOMPARE(stage.line().title, u"Incomplete"_s);
+    QCOMPARE(stage.line().title, u"No problems seen"_s);
     stage.texts.clear();
     stage.run(120);
     QCOMPARE(stage.texts.size(), 1);
@@ -478,7 +478,7 @@ void WaitingLineTest::aSlowdownHasNoCounter_data()
     QTest::addColumn<qint64>("pauseMs");
     QTest::addColumn<QString>("title");
     QTest::newRow("a worker with pauses") << qint64(200) << u"Slower than usual"_s;
-    QTest::newRow("holds that may have been merged") << qint64(0) << u"Incomplete"_s;
+    QTest::newRow("holds that may have been merged") << qint64(0) << u"No problems seen"_s;
 }
 
 void WaitingLineTest::aSlowdownHasNoCounter()
@@ -504,7 +504,7 @@ void WaitingLineTest::aLeaderGetsNoEntry()
         stage.isLeader = true;
         stage.run(90);
         QCOMPARE(stage.texts.size(), 1);
-        QCOMPARE(stage.line().title, u"Incomplete"_s);
+        QCOMPARE(stage.line().title, u"No problems seen"_s);
     }
 }
 
@@ -513,7 +513,7 @@ void WaitingLineTest::pollingGetsNoNote()
     LineStage stage(oneSlowLineWorker(), false);
     stage.shop.polls = true;
     stage.run(60);
-    QCOMPARE(stage.line().title, u"Incomplete"_s);
+    QCOMPARE(stage.line().title, u"No problems seen"_s);
 
     // Nor can it tell when the slow holds end.
     const QString time = stage.trace(20);
@@ -537,7 +537,7 @@ void WaitingLineTest::aTraceWithoutWaitsDismissesTheNote()
     stage.trace(8, true);
     stage.texts.clear();
     runUnevenSingleWorker(stage, 300);
-    QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+    QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"No problems seen", qPrintable(stage.texts.join(u'\n')));
     QVERIFY(stage.shop.trends.groups().front().slow.isOngoing() && !stage.line().isAllClear);
 }
 
@@ -576,7 +576,7 @@ void WaitingLineTest::aSlowCauseLeadsWhileTheHoldsShowIt()
 
     stage.workers[2].holdMs = 40;
     stage.run(55);
-    QCOMPARE(stage.line().title, isOfOneKey ? u"Incomplete"_s : u"No problems found"_s);
+    QCOMPARE(stage.line().title, isOfOneKey ? u"No problems seen"_s : u"No problems found"_s);
     QCOMPARE(stage.entries().size(), 1);
     QCOMPARE(stage.line().sentence.contains(time), !isOfOneKey);
 
@@ -603,7 +603,7 @@ void WaitingLineTest::anotherCauseStaysDatedForAQuarterHour()
 
     stage.run(2);
     QCOMPARE(stage.entries().size(), 1);
-    QCOMPARE(stage.line().title, u"Incomplete"_s);
+    QCOMPARE(stage.line().title, u"No problems seen"_s);
 }
 
 void WaitingLineTest::theNextTraceReplacesACause()
@@ -640,7 +640,8 @@ void WaitingLineTest::waitingEndsWithItsHungHold()
         stage.endHold();
         stage.texts.clear();
         stage.run(60);
-        QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+        QVERIFY2(
+            stage.texts.size() == 1 && stage.line().title == u"No problems seen", qPrintable(stage.texts.join(u'\n')));
     }
 }
 
@@ -677,7 +678,8 @@ void WaitingLineTest::aSlowPeriodicTaskLeadsAndLeaves()
         stage.run(55);
         stage.texts.clear();
         stage.run(120);
-        QVERIFY2(stage.texts.size() == 1 && stage.line().title == u"Incomplete", qPrintable(stage.texts.join(u'\n')));
+        QVERIFY2(
+            stage.texts.size() == 1 && stage.line().title == u"No problems seen", qPrintable(stage.texts.join(u'\n')));
     }
 }
 
@@ -796,7 +798,7 @@ void WaitingLineTest::slowHoldsLeadTheirOwnProblems()
     stage.workers[0].holdMs = hasBriefHolders ? 40 : 1200;
     stage.endHold();
     stage.run(55);
-    QCOMPARE(stage.line().title, u"Incomplete"_s);
+    QCOMPARE(stage.line().title, u"No problems seen"_s);
 }
 
 void WaitingLineTest::otherProblemsLeadSlowHolds_data()
@@ -1014,9 +1016,9 @@ void WaitingLineTest::endedProblemsAreNotCounted()
 {
     ProblemTally tally { .state = ProblemTally::State::Incomplete, .groups = { .working = 1 } };
     tally.all.ended = 1;
-    const QString sentence = answerEntries({ {}, {}, {}, tally }).constFirst().note.sentence;
-    QVERIFY2(sentence.startsWith(u"No current problems found so far.") && !sentence.contains(u"Ended"),
-        qPrintable(sentence));
+    const AnswerNote note = answerEntries({ {}, {}, {}, tally }).constFirst().note;
+    QCOMPARE(note.title, u"No current problems"_s);
+    QVERIFY2(!note.sentence.contains(u"Ended"), qPrintable(note.sentence));
 }
 
 } // namespace lockscope

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void aHoldDoesNotCoverAWait();
     void anEndedIncidentKeepsItsAlert();
     void aLargeIncidentKeepsItsResolvedAlert();
+    void allAlertsOfAnIncidentAreMarksOnIt();
     void anAlertStandsBesideTheLockThatItDescribes();
     void aFinishedTraceHidesNoLaterRun();
     void aRememberedProblemHidesNoLaterExpiry();
@@ -253,6 +254,25 @@ void LockChronicleTest::aLargeIncidentKeepsItsResolvedAlert()
 
     alert.locks.first().key = "lock:mail:1133";
     QCOMPARE(problemList({}, { incident }, { alert }).size(), 2);
+}
+
+void LockChronicleTest::allAlertsOfAnIncidentAreMarksOnIt()
+{
+    RecordedIncident incident;
+    incident.keys = { "lock:a", "lock:b" };
+    QList<Notice> alerts;
+    for (const char* key : { "lock:a", "lock:b", "lock:unrelated" }) {
+        Notice& alert = alerts.emplace_back();
+        alert.state = NoticeState::Firing;
+        alert.locks.emplace_back().key = key;
+    }
+    alerts.first().silenced.emplace();
+
+    const QList<ProblemListEntry> entries = problemList({}, { incident }, alerts);
+    QCOMPARE(entries.size(), 2);
+    QVERIFY(entries[0].incident && entries[0].alerts.size() == 2);
+    QVERIFY(!entries[0].alerts.first().silenced); // the page offers to silence the first
+    QVERIFY(!entries[1].incident && entries[1].alerts.size() == 1);
 }
 
 void LockChronicleTest::anAlertStandsBesideTheLockThatItDescribes()

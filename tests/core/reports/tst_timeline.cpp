@@ -142,6 +142,17 @@ QString happeningMismatch(const QStringList& lines, const QList<ExpectedHappenin
     return isMatch ? QString() : QString(u"The timeline is:\n" + lines.join(u'\n'));
 }
 
+/// Four shards that one host renews, and another client that polls for them from `pollsFrom` on.
+QByteArrayList polledShards(const QByteArray& holder, const QByteArray& pollsFrom)
+{
+    QByteArrayList workers;
+    for (int i = 0; i < 4; ++i) {
+        const QByteArray lock = "key=mutex:shard:" + QByteArray::number(i) + " ttl=10m ";
+        workers << QByteArray(lock + "start=1s " + holder) << QByteArray(lock + "retry=500ms start=" + pollsFrom);
+    }
+    return workers;
+}
+
 /// Sources that a test makes up.
 struct MadeUpTimeline {
     static constexpr qint64 nowMs = 1'700'010'000'000;
@@ -208,6 +219,11 @@ private Q_SLOTS:
     void onlyAChangeIsASlowdown();
     void aSlowdownEndsWithItsLastSlowHold();
     void aDeadHolderIsDatedFromItsDeath();
+    void aDeathReplacesTheGuessesAboutItsLocks();
+    void aResumedStopIsNotCalledAbandoned();
+    void aStandbyIsOneLead();
+    void aStoredStandbyIsListedOnlyForItsAlert();
+    void aRareExpiryKeepsItsTime();
     void jobsThatOutlastTheirTtlAreOneEntry();
     void aPauseDoesNotProlongASlowdown();
     void aSingleExpiryIsPast();
@@ -228,7 +244,7 @@ private Q_SLOTS:
 void TimelineTest::eachEventOfAShiftIsListedOnceAndSurvivesARestart()
 {
     replay::Site site(shiftWorkers(true));
-    const ExpectedHappening deadHost { u"Abandoned: .* 5 locks like tenant:.*so far"_s, 383, 390 };
+    const ExpectedHappening deadHost { u"Not renewed: .* 5 locks like tenant:.*so far"_s, 383, 390 };
     const ExpectedHappening failover { uR"(Failover: node1 replaced node0 as the master\..*\[4 s\])"_s, 700, 700 };
     const ExpectedHappening slowdown { uR"(Slowdown: Holds of lock:order:\* took 9.. ms instead of .*\[1 m)"_s, 499,
         503 };
@@ -328,6 +344,110 @@ void TimelineTest::aDeadHolderIsDatedFromItsDeath()
         const QString mismatch = happeningMismatch(window.lines(), { { u"Abandoned: .*lock:render"_s, 190, 215 } });
         QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
     }
+}
+
+void TimelineTest::aDeathReplacesTheGuessesAboutItsLocks()
+{
+    // A standby polls before the death, and a replacement after it. Only a window spares a standby.
+    for (const char* pollsFrom : { "5s", "102s" }) {
+        for (const bool isWindow : { true, false }) {
+            replay::Site site(polledShards("renew=4s dies=100s", pollsFrom));
+            replay::Replay watch(site.workload, false, site.files);
+            watch.record();
+            if (isWindow)
+                watch.openWindow();
+            watch.watchFor(200s);
+
+            const QList<RecordedIncident> incidents = watch.incidents();
+            QCOMPARE(incidents.size(), 1);
+            QCOMPARE(incidents.first().kind, ProblemKind::Abandoned);
+            QCOMPARE(incidents.first().keyCount, 4);
+            QCOMPARE_LE(std::abs(incidents.first().startedMs - shiftStartMs - 97'000), 2000);
+        }
+
+        replay::Site site(polledShards("renew=4s dies=100s", pollsFrom));
+        TimelineWindow window(site);
+        window.watch.watchFor(200s);
+        const QString mismatch = happeningMismatch(window.lines(), { { u" Blocking: .*4 locks like"_s, 95, 99 } });
+        QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
+        QCOMPARE(window.watch.window().counts(), ProblemCounts { .current = 1 });
+    }
+}
+
+void TimelineTest::aResumedStopIsNotCalledAbandoned()
+{
+    MadeUpTimeline timeline;
+    timeline.addIncident("lock:reindex", 60'000);
+    timeline.past.incidents.first().isStopEarly = true;
+    QCOMPARE(timelineRow(timeline.entries().at(0), timeline.context(), timeline.nowMs).event, u"Not renewed"_s);
+}
+
+void TimelineTest::aStandbyIsOneLead()
+{
+    // With the longer period, the holds look blocking before their first renewal.
+    for (const char* holder : { "renew=4s", "renew=25s" }) {
+        replay::Site site(polledShards(holder, "2s"));
+        TimelineWindow window(site);
+        window.watch.watchFor(100s);
+        QCOMPARE(window.watch.window().counts(), ProblemCounts());
+        QVERIFY(window.watch.incidents().isEmpty());
+        const QString mismatch
+            = happeningMismatch(window.lines(), { { uR"(Worth checking: mutex:shard:\* .*are on time)"_s, 0, 30 } });
+        QVERIFY2(mismatch.isEmpty(), qPrintable(mismatch));
+    }
+
+    replay::Site site(polledShards("renew=4s", "2s"));
+    replay::Window window(site);
+    window.watchFor(200s);
+    QVERIFY(std::ranges::count(window.alerts(), u"polled"_s, &Notice::rule) > 0);
+    QVERIFY(!window.window().hasWarnings());
+    window.traceFor(20s);
+    QVERIFY(window.window().hasWarnings());
+}
+
+void TimelineTest::aStoredStandbyIsListedOnlyForItsAlert()
+{
+    MadeUpTimeline timeline;
+    timeline.addIncident("mutex:shard:1", 60'000);
+    RecordedIncident& incident = timeline.past.incidents.first();
+    incident.kind = ProblemKind::Blocking;
+    incident.rule = ruleName(Rule::NoHandover);
+    incident.liveness = Liveness::Alive;
+    QCOMPARE(timeline.sentences(), QStringList());
+
+    incident.alerts = { u"polled"_s };
+    QCOMPARE(timeline.sentences(), QStringList { u"The alert rule “polled” matched mutex:shard:1."_s });
+}
+
+void TimelineTest::aRareExpiryKeepsItsTime()
+{
+    MadeUpTimeline timeline;
+    GroupSummary& group = timeline.report.groups.emplace_back();
+    group.pattern = group.glob = "lock:invoice:*";
+    group.result = GroupResult::Unverified;
+    group.lead = { .cause = LeadCause::Expiries, .total = 500 };
+    const auto expire = [&](qint64 agoMs) {
+        group.keys.prepend("lock:invoice:" + QByteArray::number(++group.lead.count));
+        group.lead.lastMs = timeline.nowMs - agoMs;
+        for (const qint64 laterMs : { 0, 1000 })
+            timeline.notes.followLeads(timeline.report, LockAccount(), group.lead.lastMs + laterMs);
+    };
+
+    expire(900'000);
+    expire(870'000);
+    expire(600'000);
+    expire(598'000); // one event with the previous one
+    QCOMPARE(timeline.sentences(),
+        (QStringList { u"2 holds of lock:invoice:* expired instead of being released."_s,
+            u"lock:invoice:2 expired instead of being released."_s,
+            u"lock:invoice:1 expired instead of being released."_s }));
+    QCOMPARE(timeline.entries().at(1).atMs, timeline.nowMs - 870'000);
+    QCOMPARE(timeline.entries().at(2).atMs, timeline.nowMs - 900'000);
+
+    for (const qint64 agoMs : { 500'000, 400'000, 300'000 })
+        expire(agoMs);
+    QCOMPARE(
+        timeline.sentences(), QStringList { u"7 of 500 holds of lock:invoice:* expired instead of being released."_s });
 }
 
 void TimelineTest::jobsThatOutlastTheirTtlAreOneEntry()

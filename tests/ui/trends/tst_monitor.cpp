@@ -6,6 +6,7 @@
 #include "incidents/timelineview.h"
 #include "locktable/filterbar.h"
 #include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
 #include "problems/groupdeclarer.h"
 #include "problems/normalgroupdialog.h"
 #include "shell/deploymenttabbar.h"
@@ -15,15 +16,17 @@
 #include "trends/groupmetricsmodel.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
-#include "ui/renewedrelease.h"
 #include "ui/shell/shellfixture.h"
 #include "ui/timelinerows.h"
 
 #include <QElapsedTimer>
 #include <QFileDialog>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPointer>
+#include <QPushButton>
 #include <QToolButton>
 #include <QTreeWidget>
 #include <QUuid>
@@ -34,11 +37,10 @@ namespace lockscope {
 
 namespace {
 
-/// A holder that hangs while its watchdog renews the lock. The renewals are slow enough for a watch to notice a waiter
-/// between them.
+/// A holder that hangs. If a watchdog renews its lock, that is slow enough for a watch to notice a waiter in between.
 class HungHolder {
 public:
-    HungHolder(quint16 port, QByteArray key)
+    HungHolder(quint16 port, QByteArray key, bool hasWatchdog)
         : m_key(std::move(key))
         , m_holder(port)
         , m_waiter(port)
@@ -47,7 +49,8 @@ public:
         QObject::connect(&m_renewals, &QTimer::timeout, &m_renewals, [this] { m_holder.renew(m_key, m_token); });
         QObject::connect(&m_attempts, &QTimer::timeout, &m_attempts,
             [this] { m_waiter.tryLock(m_key, ContendedLock::waiterToken); });
-        m_renewals.start(std::chrono::seconds(8));
+        if (hasWatchdog)
+            m_renewals.start(std::chrono::seconds(8));
     }
     void startWaiter() { m_attempts.start(std::chrono::milliseconds(100)); }
     void stopWaiter() { m_attempts.stop(); }
@@ -86,6 +89,11 @@ private:
     }
     [[nodiscard]] QString figure(const char* name) const { return m_fixture->visible(name)->accessibleName(); }
     [[nodiscard]] ProblemLine* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
+    [[nodiscard]] ProblemLine* standbyLead() const
+    {
+        return findLine(*m_tab,
+            [](const ProblemLine& line) { return line.row.lead && line.row.lead->lead.cause == LeadCause::Standbys; });
+    }
 
     std::unique_ptr<TraceFixture> m_server;
     std::unique_ptr<HungHolder> m_poller;
@@ -101,8 +109,8 @@ void MonitorTest::initTestCase()
 {
     applyTheme(ThemeMode::Light);
     m_server = std::make_unique<TraceFixture>(cliPath());
-    m_poller = std::make_unique<HungHolder>(m_server->server->port(), "lock:poller");
-    m_importer = std::make_unique<HungHolder>(m_server->server->port(), "lock:import");
+    m_poller = std::make_unique<HungHolder>(m_server->server->port(), "lock:poller", true);
+    m_importer = std::make_unique<HungHolder>(m_server->server->port(), "lock:import", false);
     connect(&m_orders, &QTimer::timeout, this, [this] {
         m_server->client.run({ "DEL", "lock:order:" + QByteArray::number(m_order) });
         m_server->client.run({ "SET", "lock:order:" + QByteArray::number(++m_order),
@@ -139,27 +147,29 @@ void MonitorTest::aProblemIsNamedWhileTheRowsHoldStill()
     m_poller->startWaiter();
     m_importer->startWaiter();
     const AnswerLine* answer = answerOf(*m_tab);
-    QTRY_VERIFY_WITH_TIMEOUT(answer->tone() == Tone::Warning && answer->accessibleName().contains(u"lock:"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        answer->tone() != Tone::Neutral && answer->accessibleName().contains(u"lock:import"), patience);
     pointAway(*m_tab->view());
 }
 
 void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
-    clickLine(rowOf("lock:poller"));
+    QTRY_VERIFY_WITH_TIMEOUT(standbyLead(), patience);
+    QCOMPARE(standbyLead()->tone(), Tone::Neutral);
+    clickLine(standbyLead());
     QVERIFY(m_fixture->click("normalButton"));
     auto* dialog = m_tab->findChild<NormalGroupDialog*>();
     QVERIFY(dialog && visibleText(*dialog).contains(u"[group lock-poller]\nkey = lock:poller\nrole = leader"));
     QVERIFY(!QFile::exists(m_families->path()));
     keepPicture(*dialog, u"monitor-normal"_s);
     buttonIn(*dialog, u"Declare"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!rowOf("lock:poller"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!standbyLead(), patience);
     QTRY_VERIFY_WITH_TIMEOUT(!status(u"lock:poller"_s).contains(u"blocking"), patience);
     groupList(*m_tab, ListGrouping::None);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->recordAt(0)->key, "lock:import", patience);
     keepPicture(*m_fixture->shell, u"monitor-declared"_s);
     QVERIFY(m_fixture->click("undoDeclaration"));
-    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(standbyLead(), patience);
     QCOMPARE(QFileInfo(m_families->path()).size(), 0);
 
     // The orders are released all the time, which no leader does.
@@ -174,20 +184,20 @@ void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
 
 void MonitorTest::everyViewHasTheSameCount()
 {
-    QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 2, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 1, patience);
     m_fixture->action(ActionId::WallBoard)->trigger();
     auto* board = m_tab->findChild<QWidget*>(u"wallBoard"_s);
-    QCOMPARE(board->findChild<BoardFigure*>(u"boardProblems"_s)->value(), u"2"_s);
-    QVERIFY(board->findChild<BoardFigure*>(u"boardProblems"_s)->accessibleName().contains(u"Possibly blocking: lock:"));
-    // Without a trace, the waiters could be readers.
-    QCOMPARE(m_tab->summary().tally.worst, Urgency::Warning);
-    QCOMPARE(m_tab->model()->index(0, int(LockColumn::State)).data().toString(), u"possibly blocking"_s);
-    QCOMPARE(m_fixture->visible<Badge>("tabAlerts")->text(), u"2"_s);
-    QVERIFY(rowOf("lock:poller") && rowOf("lock:import"));
+    QCOMPARE(board->findChild<BoardFigure*>(u"boardProblems"_s)->value(), u"1"_s);
+    QVERIFY(board->findChild<BoardFigure*>(u"boardProblems"_s)->accessibleName().contains(u"locking: lock:import"));
+    // The lock is possibly blocking until its holder counts as silent.
+    QVERIFY(m_tab->summary().tally.worst >= Urgency::Warning);
+    QVERIFY(m_tab->model()->index(0, int(LockColumn::State)).data().toString().endsWith(u"blocking"));
+    QCOMPARE(m_fixture->visible<Badge>("tabAlerts")->text(), u"1"_s);
+    QVERIFY(!rowOf("lock:poller") && rowOf("lock:import"));
     keepPicture(*board, u"monitor-board"_s);
     board->close();
     m_fixture->shell->setCurrentTab(nullptr);
-    QCOMPARE(m_fixture->visible<QTreeWidget>("openDeployments")->topLevelItem(0)->text(4), u"2 so far"_s);
+    QCOMPARE(m_fixture->visible<QTreeWidget>("openDeployments")->topLevelItem(0)->text(4), u"1 so far"_s);
     keepPicture(*m_fixture->shell, u"monitor-overview"_s);
     m_fixture->shell->setCurrentTab(m_tab);
 }
@@ -226,12 +236,20 @@ void MonitorTest::stoppedWorkersAreObvious()
 
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
 {
-    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Force-release…"_s));
+    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
+    QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("alertSummary"), patience);
+    const auto countOnPage = [this] { return m_fixture->visible<QLabel>("alertSummary")->text().section(u' ', 0, 0); };
+    QTRY_COMPARE_WITH_TIMEOUT(countOnPage(), m_fixture->visible<Badge>("tabAlerts")->text(), patience);
+    QVERIFY(m_fixture->clickView(ActionId::FocusTable));
+
+    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:import"), u"Force-release…"_s));
     const QPointer<ForceReleaseDialog> dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
-    m_poller->stopWaiter();
-    dialog->findChild<QLineEdit*>()->setText(u"<b>poller</b> hung"_s);
-    QVERIFY(releaseRenewedHold(dialog, 3 * patience));
+    m_importer->stopWaiter();
+    dialog->findChild<QLineEdit*>()->setText(u"<b>import</b> hung"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*dialog, u"Force-release"_s)->isEnabled(), patience);
+    buttonIn(*dialog, u"Force-release"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog || dialog->review().finished(), patience);
     if (dialog)
         dialog->reject();
 
@@ -242,14 +260,13 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QTRY_VERIFY_WITH_TIMEOUT(released(), patience);
     QCOMPARE(released()->foreground(1).color(), currentColors().text);
     QCOMPARE(list->topLevelItem(0)->text(IncidentTime), u"Now"_s);
-    // The last lock of the stopped workers may be a current problem too.
-    const IncidentItem* current = timelineRowsWith(list, u"Possibly blocking: lock:import "_s).value(0);
+    const IncidentItem* current = timelineRowsWith(list, u"Worth checking: lock:poller "_s).value(0);
     QVERIFY(current && current->entry().isCurrent());
 
     // The watch reports the end of the incident before the page has read the action from the audit log.
     list->setCurrentItem(released());
     const auto story = [this] { return allText(*m_tab->findChild<TimelineView*>()); };
-    QTRY_VERIFY2_WITH_TIMEOUT(story().contains(u"lock:poller") && story().contains(u"Reason: <b>poller</b> hung"),
+    QTRY_VERIFY2_WITH_TIMEOUT(story().contains(u"lock:import") && story().contains(u"Reason: <b>import</b> hung"),
         qPrintable(story()), patience);
     keepPicture(*m_fixture->shell, u"incidents"_s);
 
@@ -262,8 +279,8 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QTRY_VERIFY_WITH_TIMEOUT(file.exists(), patience);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray text = file.readAll();
-    QVERIFY2(
-        text.contains("lock:poller") && text.contains(" hung") && !text.contains(m_poller->token()), text.constData());
+    QVERIFY2(text.contains("lock:import") && text.contains(" hung") && !text.contains(m_importer->token()),
+        text.constData());
 }
 
 } // namespace lockscope
