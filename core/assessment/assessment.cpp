@@ -40,6 +40,12 @@ bool isExcusedByDeadlock(Rule rule, const rules::Hold& hold)
     return restsOnAge && brokenAt != unknownTime && hold.now < brokenAt + threshold::blockingHold;
 }
 
+/// The rules judge the key as a whole, but a young member may be alive beside the dead ones.
+bool needsCommonAge(Rule rule, const rules::Hold& hold)
+{
+    return hold.record.extras->hasMixedAges && problemKindOf(rule) == ProblemKind::Abandoned;
+}
+
 /// Every rule runs. The problem finder reports the findings of a trace whether or not they come first here.
 std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
 {
@@ -49,7 +55,8 @@ std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
     std::optional<RuleFinding> first;
     for (const rules::HoldRule rule : rules::holdRules) {
         const std::optional<RuleFinding> found = rule(hold);
-        const bool applies = found && !yieldsToBlocking(found->rule, hold) && !isExcusedByDeadlock(found->rule, hold);
+        const bool applies = found && !yieldsToBlocking(found->rule, hold) && !isExcusedByDeadlock(found->rule, hold)
+            && !needsCommonAge(found->rule, hold);
         if (applies && (!first || rank(*found) < rank(*first)))
             first = found;
     }

@@ -27,7 +27,7 @@ constexpr Milliseconds longestRoutineRest = 5s;
 bool isSameTarget(const ForceReleaseTarget& a, const ForceReleaseTarget& b)
 {
     return a.key == b.key && a.place == b.place && a.expectedToken == b.expectedToken && a.anyToken == b.anyToken
-        && a.clientId == b.clientId && a.clientAddress == b.clientAddress;
+        && a.clientId == b.clientId && a.clientAddress == b.clientAddress && a.members == b.members;
 }
 
 /// Whether every target was confirmed. Both lists are in the order of the review.
@@ -465,6 +465,9 @@ void LockRelease::follow()
     for (const qsizetype index : followed) {
         const ReleaseCandidate& candidate = m_review.at(index);
         const ForceReleaseResult& result = *candidate.result;
+        // Without a token, the members that have stayed would pass for the next holder.
+        if (result.target.members && result.token.isEmpty())
+            continue;
         FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place,
             result.target.family };
         const QByteArrayList released = m_review.holdersAt(index);

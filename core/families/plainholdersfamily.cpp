@@ -2,6 +2,7 @@
 #include "families/declared/declaredfamily.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/membertime.h"
 #include "families/model/ownerfield.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
@@ -183,6 +184,7 @@ public:
         }
         sortByToken(reading.holders);
         reading.held = !reading.holders.empty();
+        reading.hasMixedAges = haveMixedAges(sample);
         return reading;
     }
 

@@ -141,6 +141,7 @@ struct LockExtras {
     qint32 waiters = -1; ///< -1: not known
     qint32 deadlineErrorMs = 0; ///< ± of the deadline, which a slow reply shifts; may be 0 below half a second
     bool isMarked = false; ///< the operator has marked the key as a lock
+    bool hasMixedAges = false; ///< its members store very different times, so some holders may be alive and others not
 
     friend bool operator==(const LockExtras&, const LockExtras&) = default; ///< by address, but for the owner
 };

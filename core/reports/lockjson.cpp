@@ -17,6 +17,7 @@
 #include "recording/recordedcoverage.h"
 #include "reports/coveragejson.h"
 #include "reports/facts/factjson.h"
+#include "reports/membertext.h"
 #include "reports/recordingjson.h"
 #include "reports/serverjson.h"
 
@@ -497,6 +498,7 @@ QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& 
         writeInspectedFields(json, seen, record);
         writeVerdict(json, record, seen.at);
         writeAuxiliaryFacts(json, inspection);
+        writeMembers(json, inspection);
         if (facts) {
             json.name("facts");
             writeFactSheet(json, *facts);

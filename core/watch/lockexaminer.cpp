@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/lockexaminer.h"
 
+#include "families/model/membertime.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -106,7 +108,8 @@ void LockExaminer::examineMarked(LockLook& look) const
     // Of a structure that no library writes it is not known who holds it.
     const bool isReadable
         = sample.type == KeyType::String || m_registry->family(look.match.id).keyType() == sample.type;
-    look.lock = isReadable ? readAs(look.match.id, look.reading) : LockReading();
+    look.lock
+        = isReadable ? readAs(look.match.id, look.reading) : LockReading { .hasMixedAges = haveMixedAges(sample) };
     look.deadline = leaseEndOf(look.reading, leaseTimes(sample.ttlMs, look.lock.holders));
 }
 

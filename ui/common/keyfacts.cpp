@@ -4,6 +4,7 @@
 #include "common/sessiontrace.h"
 #include "deployment/factreader.h"
 #include "reports/facts/cardfacts.h"
+#include "reports/membertext.h"
 
 #include <QWidget>
 
@@ -94,7 +95,7 @@ void KeyFacts::read()
 
         // The watch follows only the lock itself.
         const bool isWatched = m_subject->lock && m_subject->lock->id.isValid();
-        if (!isWatched || !result.reading || !result.reading->auxiliary.isEmpty())
+        if (!isWatched || !result.reading || !result.reading->auxiliary.isEmpty() || hasMembersToShow(*result.reading))
             m_nextRead = std::min(m_nextRead, steadyNow() + factRereadInterval);
         m_sheet.reset();
         Q_EMIT wasRead();
@@ -118,7 +119,18 @@ const FactSheet* KeyFacts::sheet()
 SuppliedFacts KeyFacts::supplied(Disclosure disclosure)
 {
     const FactSheet* current = sheet();
-    return current ? suppliedFactsOf(*current, disclosure) : SuppliedFacts();
+    if (!current)
+        return {};
+
+    SuppliedFacts facts = suppliedFactsOf(*current, disclosure);
+    // Members are no part of the sheet, because reports and notes copy that.
+    if (const auto& seen = m_subject->reading;
+        disclosure == Disclosure::Tokens && seen && seen->key == m_subject->key) {
+        const auto sinceRead = std::chrono::duration_cast<Milliseconds>(steadyNow() - seen->at);
+        if (const QStringList lines = shownMemberLines(*seen, sinceRead); !lines.isEmpty())
+            facts.evidence.append({ membersLabel(), lines.join(u'\n'), !current->holder });
+    }
+    return facts;
 }
 
 } // namespace lockscope

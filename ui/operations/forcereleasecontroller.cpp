@@ -141,6 +141,8 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
 {
     ReleaseReview review = m_selection.nextBatch();
     review.setTakenOver(m_taken);
+    if (m_selection.count() == 1)
+        review.offerMembers();
     if (review.count() > 1)
         review.groupByHolder();
     const QList<DeadlockExit> exits = m_selection.count() == 1

@@ -553,6 +553,8 @@ QString ForceReleaseDialog::missing() const
     if (!review().unconfirmedWrites().isEmpty())
         return tr("Acknowledge the warning above first");
     const ReleaseCandidate& lock = review().at(0);
+    if (lock.members && lock.look == ReleaseCandidate::Look::HolderChanged)
+        return tr("The members have changed. Show the new members, or cancel.");
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
         return tr("The holder has changed. Select the new holder, or cancel.");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)

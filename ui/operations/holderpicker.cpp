@@ -8,6 +8,7 @@
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "operations/release/releasereview.h"
+#include "reports/membertext.h"
 
 #include <QCheckBox>
 #include <QListWidget>
@@ -15,6 +16,7 @@
 #include <QSignalBlocker>
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -64,23 +66,49 @@ void HolderPicker::setHolders(const LockInspection& lock, const QByteArrayList& 
     QByteArrayList tokens = holderTokens(lock.holders);
     // Renewals reorder the holders of a sorted set. A row must not move while the operator aims at it.
     std::sort(tokens.begin(), tokens.end());
-    const bool isNew = tokens != m_tokens;
+    const bool isNew = std::exchange(m_members, nullptr) || tokens != m_tokens;
     if (isNew) {
         m_tokens = tokens;
         rebuild(lock);
     }
-    // Every time, because a change of theme or font changes the row height.
-    constexpr int mostRows = 5;
-    m_list->setFixedHeight(
-        m_list->sizeHintForRow(0) * std::min(m_list->count(), mostRows) + 2 * m_list->frameWidth() + 2);
+    fitList();
     const QSet<QByteArray> checked(selected.begin(), selected.end());
     for (int row = 0; row < m_list->count(); ++row)
         m_list->item(row)->setCheckState(checked.contains(m_tokens.at(row)) ? Qt::Checked : Qt::Unchecked);
     const QByteArrayList shown = checkedTokens();
     if (isNew && !shown.isEmpty())
         m_list->scrollToItem(m_list->item(int(m_tokens.indexOf(shown.first()))));
-    m_all->setText(
-        tr("%1 of %2 selected").arg(shown.size()).arg(std::max<quint64>(lock.holderCount, lock.holders.size())));
+    showCount(std::max<quint64>(lock.holderCount, lock.holders.size()));
+}
+
+void HolderPicker::setMembers(const SharedMembers& members, const QByteArrayList& selected)
+{
+    const QSignalBlocker quiet(m_list);
+    if (std::exchange(m_members, members) != members) {
+        m_tokens = members->names();
+        m_list->clear();
+        for (const QStringList texts = memberTexts(*members); const QString& text : texts)
+            (new QListWidgetItem(text, m_list))->setToolTip(plainTip(text));
+    }
+    fitList();
+    const QList<bool> isSelected = members->selectedBy(selected);
+    for (int row = 0; row < m_list->count(); ++row)
+        m_list->item(row)->setCheckState(isSelected.at(row) ? Qt::Checked : Qt::Unchecked);
+    showCount(members->size);
+}
+
+/// Called every time, because a change of theme or font changes the row height.
+void HolderPicker::fitList()
+{
+    constexpr int mostRows = 5;
+    m_list->setFixedHeight(
+        m_list->sizeHintForRow(0) * std::min(m_list->count(), mostRows) + 2 * m_list->frameWidth() + 2);
+}
+
+void HolderPicker::showCount(quint64 total)
+{
+    const QByteArrayList shown = checkedTokens();
+    m_all->setText(tr("%1 of %2 selected").arg(shown.size()).arg(total));
     if (shown.isEmpty())
         m_all->setCheckState(Qt::Unchecked);
     else

@@ -18,6 +18,8 @@ public:
 
     /// Keeps the scroll position and the current row if the holders are the same as before. Emits no signal.
     void setHolders(const LockInspection& lock, const QByteArrayList& selected);
+    /// The same for the previewed members of a collection, in their own order.
+    void setMembers(const SharedMembers& members, const QByteArrayList& selected);
 
 Q_SIGNALS:
     /// The operator changed the selection. The tokens are in the order of the list.
@@ -25,11 +27,14 @@ Q_SIGNALS:
 
 private:
     void rebuild(const LockInspection& lock);
+    void fitList();
+    void showCount(quint64 total);
     [[nodiscard]] QByteArrayList checkedTokens() const;
 
     QCheckBox* m_all;
     QListWidget* m_list;
     QByteArrayList m_tokens; ///< of the rows
+    SharedMembers m_members; ///< null if the rows are holders
 };
 
 } // namespace lockscope

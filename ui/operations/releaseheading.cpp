@@ -128,7 +128,8 @@ bool ReleaseHeading::showsWholeKey(const ReleaseReview& review)
 
 bool ReleaseHeading::statesHolderChange(const ReleaseReview& review)
 {
-    return review.count() == 1 && !review.finished() && review.at(0).look == ReleaseCandidate::Look::HolderChanged
+    return review.count() == 1 && !review.finished() && !review.at(0).members
+        && review.at(0).look == ReleaseCandidate::Look::HolderChanged
         && review.forecast(0).outcome == ReleaseOutcome::HolderChanged;
 }
 

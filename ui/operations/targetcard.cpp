@@ -24,6 +24,7 @@
 #include "operations/release/releasereview.h"
 #include "operations/releasetext.h"
 #include "reports/impactcard.h"
+#include "reports/membertext.h"
 
 #include <QFormLayout>
 #include <QLabel>
@@ -109,7 +110,10 @@ bool isOver(const ReleaseCandidate& candidate)
     return candidate.look == ReleaseCandidate::Look::Gone || candidate.look == ReleaseCandidate::Look::HolderChanged;
 }
 
-bool concernsOneHolder(const ReleaseCandidate& candidate) { return !candidate.chosen || candidate.chosen->size() == 1; }
+bool concernsOneHolder(const ReleaseCandidate& candidate)
+{
+    return !candidate.members && (!candidate.chosen || candidate.chosen->size() == 1);
+}
 
 void showOutcome(Badge* badge, ReleaseOutcome outcome)
 {
@@ -252,6 +256,10 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     showFormRow(m_form, m_fingerprint, isOne && !(m_isBrief && candidate.seen.hasToken));
     if (!isOffered)
         return;
+    qobject_cast<QLabel*>(m_form->labelForField(m_holders))
+        ->setText(candidate.members ? membersLabel() : tr("Holders"));
+    if (candidate.members)
+        return m_holders->setMembers(candidate.members, candidate.chosen.value_or(QByteArrayList()));
     const QByteArrayList implied
         = m_anyToken ? holderTokens(candidate.found.holders) : QByteArrayList { candidate.seen.token };
     m_holders->setHolders(candidate.found, candidate.chosen.value_or(implied));
@@ -369,7 +377,9 @@ void TargetCard::showLook()
 {
     using Look = ReleaseCandidate::Look;
     const auto age = std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - m_candidate.found.at);
-    m_adopt->setVisible(m_candidate.look == Look::HolderChanged && !m_anyToken && m_candidate.found.hasToken);
+    const bool canAdopt = m_candidate.members || (!m_anyToken && m_candidate.found.hasToken);
+    m_adopt->setVisible(m_candidate.look == Look::HolderChanged && canAdopt);
+    m_adopt->setText(m_candidate.members ? tr("Show the new members") : tr("Select the new holder"));
     m_lookAgain->setVisible(m_candidate.look == Look::Failed);
     m_badge->setHidden(m_candidate.look == Look::Same && !m_isUnconfirmed && !m_candidate.adopted);
     switch (m_candidate.look) {
@@ -407,6 +417,10 @@ void TargetCard::showLook()
 
 void TargetCard::showChange()
 {
+    if (m_candidate.members) {
+        m_badge->hide(); // the dialog says what has changed
+        return m_note->clear();
+    }
     QString newHolder = tokenText(m_candidate.found.token, maximumCardToken);
     const QList<OwnerField> fields = m_candidate.found.ownerFields.value(m_candidate.seen.token);
     if (fields.size() == 1 && fields.first().name == m_candidate.seen.token)

@@ -259,10 +259,22 @@ void showUnaskedPlan(Session& session, const ReleaseReview& review)
 void explainMarkedSets(ReleaseReview& review)
 {
     for (qsizetype i = 0; i < review.count(); ++i) {
-        if (review.at(i).found.isMarkedCollection && review.holdersAt(i).isEmpty())
+        if (review.at(i).found.isMarkedCollection && !review.at(i).members && review.holdersAt(i).isEmpty())
             review.skip(
                 i, Cli::tr("a member of a marked set is released only if you pass its KEY and --expect-token MEMBER"));
     }
+}
+
+/// Only a list can contain a member twice.
+QByteArrayList namedMembers(const ReleaseCandidate& lock, const QStringList& typed)
+{
+    QByteArrayList names;
+    for (const QString& text : typed) {
+        const QByteArray name = heldTokenMeant(lock.found, argumentBytes(text));
+        if (lock.members->type == KeyType::List || !names.contains(name))
+            names += name;
+    }
+    return names;
 }
 
 void acceptAll(LockRelease& release)
@@ -343,8 +355,8 @@ ForceReleaseCommand::ForceReleaseCommand()
         flag(m_unprovenAge) });
     add(deepOption(invocation()));
     add({ "expect-token", "TOKEN",
-        Cli::tr(
-            "release only if the lock is still held with this token. Specify one token for all keys, or one per key"),
+        Cli::tr("release only if the lock is still held with this token. Specify one token for all keys, or one per "
+                "key or member"),
         texts(m_expectTokens), true });
     add({ "expect-expiry", "TIME|never|any",
         Cli::tr("release only if the lock still expires at this time, or has no TTL (never). Specify once for all "
@@ -423,7 +435,7 @@ Status ForceReleaseCommand::checkSelection() const
     if (hasSelector() && tokens > 0)
         return usage(Cli::tr("--expect-token requires a KEY. With --match, each lock is checked against the token "
                              "found during the scan"));
-    // With a single key, the last --expect-token counts, as for any other option.
+    // With a single key, the last --expect-token counts, unless each names a member of a collection.
     if (const qsizetype keys = invocation().arguments.size(); keys > 1 && tokens > 1 && tokens != keys)
         return usage(Cli::tr("specify --expect-token once for all keys or once per key (keys: %1, tokens: %2)")
                          .arg(keys)
@@ -531,15 +543,19 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
         named.holds.liftDefaultLimit();
     ReleaseReview unread = named.holds.all();
     aim(unread);
+    if (m_act == LockAct::Release && keys.size() == 1)
+        unread.offerMembers(m_expectTokens.size());
     named.release = releaseOf(session, std::move(unread));
     if (const Status looked = lookAtLocks(session, *named.release); !looked)
         return fail(looked.error());
     if (const Status read = checkReads(named.release->review(), invocation()); !read)
         return fail(read.error());
-    named.release->decide([server = MarkFile::serverName(invocation().deployment.specs)](ReleaseReview& review) {
+    named.release->decide([this, server = MarkFile::serverName(invocation().deployment.specs)](ReleaseReview& review) {
         for (qsizetype i = 0; i < review.count(); ++i) {
             const ReleaseCandidate lock = review.at(i);
-            if (lock.isTokenGiven)
+            if (lock.members && !m_expectTokens.isEmpty())
+                review.choose(i, namedMembers(lock, m_expectTokens));
+            else if (lock.isTokenGiven)
                 review.expect(i, heldTokenMeant(lock.found, lock.seen.token));
             else if (lock.found.holders.size() > 1 && !lock.found.isMarkedCollection)
                 review.choose(i, holderTokens(lock.found.holders));

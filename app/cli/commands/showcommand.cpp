@@ -7,6 +7,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/locktext.h"
+#include "cli/output/memberlines.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -208,7 +209,7 @@ void writeShownKey(Session& session, const LockInspection& seen, const ShownKey&
 
     const TerminalStyle style = TerminalStyle::of(session.streams().out);
     const QString text = paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
-        + cardBlockText(cardFactLines(card) + steps, style) + u'\n'
+        + cardBlockText(cardFactLines(card) + memberLines(seen) + steps, style) + u'\n'
         + cardBlockText(cardEvidenceLines(card, CardDetail::Full) + linesBeyondCard(seen, shown), style);
     session.writeReport(text.toUtf8());
 }

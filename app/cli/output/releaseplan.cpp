@@ -8,6 +8,7 @@
 #include "base/text/plural.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/locktext.h"
+#include "cli/output/memberlines.h"
 #include "cli/output/releaseimpact.h"
 #include "cli/output/texttable.h"
 #include "errors/errortext.h"
@@ -155,6 +156,21 @@ QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& ta
         text += hangingLines({}, actExplanation(target.family, target.act), 2, width);
     if (detail == PlanDetail::Commands)
         text += actShellCommand(target, impact.seen.node) + QLatin1Char('\n');
+    return text;
+}
+
+/// The output of --yes often ends up in a log, so it does not list the members.
+QString plannedMembersText(const ReleaseCandidate& candidate, const ForceReleaseResult& expected, PlanDetail detail)
+{
+    // The result that follows has the reason.
+    if (detail == PlanDetail::Brief && expected.outcome != ReleaseOutcome::Released)
+        return {};
+    QString text = Cli::tr("%1: %2").arg(displayText(candidate.seen.key), plannedText(expected, false)) + u'\n';
+    if (detail == PlanDetail::Brief || expected.outcome != ReleaseOutcome::Released)
+        return text;
+    text += previewedMembersText(candidate);
+    if (detail == PlanDetail::Commands)
+        text += actShellCommand(expected.target, candidate.found.node) + u'\n';
     return text;
 }
 
@@ -390,6 +406,10 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
     for (qsizetype i = 0; i < review.count(); ++i) {
         const ReleaseCandidate& candidate = review.at(i);
         const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
+        if (candidate.members) {
+            text += plannedMembersText(candidate, expected.first(), detail);
+            continue;
+        }
         const ForceReleaseTarget& target = expected.first().target;
         const qsizetype kept = review.forecast(i).isSent() ? review.keptHoldersAt(i) : 0;
         const bool wasWeighed = candidate.found.exists && candidate.impact;
@@ -501,7 +521,10 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
             : Cli::tr("%1: 1 lock (%2). The holder is not notified and keeps running.").arg(act, key);
     }
     const QList<ForceReleaseTarget> targets = review.targets();
-    if (std::ranges::any_of(targets, &ForceReleaseTarget::isOneOfSeveral))
+    if (const MemberRelease members = targets.value(0).members)
+        question
+            += u' ' + Cli::tr("Members to remove: %1 of %2.").arg(members.selected.size()).arg(members.previewed->size);
+    else if (std::ranges::any_of(targets, &ForceReleaseTarget::isOneOfSeveral))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
     else if (targets.size() > review.targetCount())
         question += QLatin1Char(' ') + Cli::tr("Selected keys: %1.").arg(targets.size());

@@ -10,6 +10,7 @@
 #include "cli/output/cardblock.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
+#include "cli/output/memberlines.h"
 #include "cli/output/releaseplan.h"
 #include "cli/output/texttable.h"
 #include "problemlines/releaseadvice.h"
@@ -137,7 +138,7 @@ QString previewOfLock(const ReleaseReview& review, const TerminalStyle& style)
 
     QString text = previewHeading(review) + u'\n';
     text += previewRow(Cli::tr("Problem"), previewedProblem(candidate, card), style, card.tone);
-    text += previewedHolderRows(review, described, style);
+    text += candidate.members ? previewedMembersText(candidate) : previewedHolderRows(review, described, style);
     if (isKnownFact(card.fact(CardFact::Waiters)))
         text += previewRow(cardFactLabel(CardFact::Waiters), cardWaitersText(card), style);
     return text + previewedAgeRow(review, described, style);

@@ -43,6 +43,7 @@ struct LockReading {
     std::optional<qint64> freePermits {}; ///< semaphores that store it
     qint64 sinceMs = 0; ///< when it was taken, by what the key stores, ms since the epoch; 0: not stored
     quint64 holderCount = 0; ///< where there are more than `holders`, which were read; else 0
+    bool hasMixedAges = false; ///< LockExtras::hasMixedAges
 };
 
 /// Something that a token tells of its holder.

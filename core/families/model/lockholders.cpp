@@ -106,6 +106,8 @@ bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds ela
     }
     changed = changed || record.extras->holderCount != reading.holderCount;
     record.extras.set(&LockExtras::holderCount, reading.holderCount);
+    changed = changed || record.extras->hasMixedAges != reading.hasMixedAges;
+    record.extras.set(&LockExtras::hasMixedAges, reading.hasMixedAges);
     record.mode = reading.mode;
     record.hasToken = hasToken;
     if (!hasToken)

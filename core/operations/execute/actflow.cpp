@@ -90,7 +90,9 @@ void ActFlow::send(bool otherSlots)
         return sendTransaction(otherSlots);
     ActCall call = withRenewedToken(actCall(m_family, m_result.target, otherSlots), m_result.target.tokenParts);
     call = withOwnerCheck(m_continuity.guarded(std::move(call), m_clock.now()), m_result.target.ownerFields);
-    call.source = withSideKeyAccess(call.source);
+    // A release of members has no side keys, and needs functions that the wrapper hides.
+    if (!m_result.target.members)
+        call.source = withSideKeyAccess(call.source);
     // EXEC ends a WATCH, and a reconnection or a redirect loses it.
     if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()
         && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
@@ -122,6 +124,9 @@ void ActFlow::completeScript(const ActCall& call, const Result<ReplyView>& reply
     const QPointer self(this);
     SideKeyScript script { call, m_result.target.partly ? InOpenSlot::RunPartly : InOpenSlot::Run,
         [self] { return !self.isNull(); }, scriptObserver() };
+    // Only a wrapped script can be adapted to a migrating slot.
+    if (m_result.target.members)
+        script.inOpenSlot = InOpenSlot::Fail;
 
     completeSideKeyScript(
         m_connection, std::move(script), reply, [self](const Result<ReplyView>& last, const QByteArrayList& left) {
@@ -185,7 +190,7 @@ void ActFlow::sendTransaction(bool otherSlots)
 {
     const ForceReleaseTarget& target = m_result.target;
     std::optional<ReleaseTransaction> transaction = m_family.releaseTransaction(target.key);
-    if (target.act != LockAct::Release || !transaction) {
+    if (target.act != LockAct::Release || !transaction || target.members) {
         setActFailure(m_result, scriptRequiredError());
         return finish();
     }

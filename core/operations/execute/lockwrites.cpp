@@ -23,6 +23,11 @@ WriteEffect effectOfAction(const ForceReleaseResult& result)
     const ForceReleaseTarget& target = result.target;
     if (!isAchieved(result.outcome) || target.act == LockAct::KillConnection)
         return {};
+    if (target.members) {
+        return { [release = target.members](const LockInspection& seen) {
+            return !seen.exists || (seen.members && release.isVisibleIn(*seen.members));
+        } };
+    }
     if (result.outcome == ReleaseOutcome::AlreadyGone)
         return absenceOfHold(target.anyToken ? QByteArray() : target.expectedToken);
 

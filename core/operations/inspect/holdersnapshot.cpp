@@ -189,6 +189,62 @@ void HolderSnapshot::save()
     }
 }
 
+/// `fields` has the present TTLs of a hash's fields.
+SavedHolder savedMembersOf(const MemberRelease& release, qint64 keyTtlMs, const std::vector<KeyElement>& fields)
+{
+    const KeyMembers& previewed = *release.previewed;
+    const QList<bool> isSelected = previewed.selectedBy(release.selected);
+    SavedHolder saved { .type = previewed.type, .keyExpires = keyTtlMs >= 0, .keyTtlMs = keyTtlMs };
+    std::vector<LockHolder> leases;
+    for (qsizetype i = 0; i < isSelected.size(); ++i) {
+        KeyElement member = previewed.elements.at(size_t(i));
+        if (!isSelected.at(i)) {
+            saved.otherDigests.append(elementDigest(member.name));
+            continue;
+        }
+
+        if (previewed.type == KeyType::SortedSet)
+            member.value = exactScoreText(member);
+        else if (previewed.type == KeyType::List)
+            member.value = QByteArray::number(saved.otherDigests.size());
+        const auto field = std::ranges::find(fields, member.name, &KeyElement::name);
+        member.ttlMs = field == fields.end() ? -1 : field->ttlMs;
+        saved.fieldExpires = saved.fieldExpires || member.ttlMs >= 0;
+        leases.push_back({ member.name, member.ttlMs });
+        saved.elements.push_back(std::move(member));
+    }
+    saved.ttlMs = leaseTimes(keyTtlMs, leases).ttlMs;
+    return saved;
+}
+
+/// The release removes only the previewed content, so the preview is what an undo needs. Only the TTLs are read.
+void readMemberSnapshot(Connection& connection, const Clock& clock, const MemberRelease& release,
+    UniqueFunction<void(Result<OldValue>)> handler)
+{
+    connection.send({ "PTTL", release.previewed->key },
+        [&connection, &clock, release, handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+            if (!reply)
+                return handler(fail(reply.error()));
+            const qint64 ttlMs = reply->toInteger(-2);
+            if (ttlMs == -2)
+                return handler(OldValue { "none", OldValueState::None, {} });
+
+            const KeyMembers& previewed = *release.previewed;
+            auto save = [release, ttlMs, readAtMs = clock.wallNow().toMSecsSinceEpoch(), handler = std::move(handler)](
+                            StructureReading hash) mutable {
+                if (hash.error)
+                    return handler(fail(*hash.error));
+                const SavedHolder saved = savedMembersOf(release, ttlMs, hash.elements);
+                handler(OldValue { QString(keyTypeName(saved.type)).toLatin1(), OldValueState::Kept,
+                    encodeSavedHolder(saved), saved.ttlMs, readAtMs });
+            };
+            if (previewed.type != KeyType::Hash)
+                return save({});
+            readLockFieldTtls(
+                connection, previewed.key, { previewed.size, previewed.elements, -1, {} }, false, std::move(save));
+        });
+}
+
 } // namespace
 
 void readTargetValue(Connection& connection, const Clock& clock, const FamilyRegistry& registry,
@@ -196,7 +252,9 @@ void readTargetValue(Connection& connection, const Clock& clock, const FamilyReg
 {
     const LockFamily& family = actingFamily(registry, target.family);
     const bool isString = family.keyType() == KeyType::String || family.releaseTransaction(target.key);
-    if (isString || target.anyToken || *family.restoreObstacle() != '\0')
+    if (target.members)
+        readMemberSnapshot(connection, clock, target.members, std::move(handler));
+    else if (isString || target.anyToken || *family.restoreObstacle() != '\0')
         readOldValue(connection, clock, target.key, std::move(handler));
     else
         std::make_shared<HolderSnapshot>(connection, clock, family, target, std::move(handler))->start();

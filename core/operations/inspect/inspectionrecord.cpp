@@ -46,6 +46,7 @@ LockRecord recordOf(const LockInspection& seen)
     record.confidence = seen.confidence;
     record.ownVerdict = ownVerdictOf(seen);
     record.extras.set(&LockExtras::isMarked, seen.isMarked);
+    record.extras.set(&LockExtras::hasMixedAges, seen.hasMixedAges);
     record.database = seen.database;
     record.firstSeen = record.verifiedAt = seen.at;
     record.setIdleSeconds(seen.idleSeconds);

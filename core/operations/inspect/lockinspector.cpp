@@ -8,12 +8,15 @@
 #include "families/model/elements.h"
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
+#include "families/model/membertime.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
 #include "families/structurereader.h"
 #include "families/waiterreader.h"
 #include "locks/fencing.h"
+#include "locks/verdict.h"
 #include "operations/inspect/elementreader.h"
+#include "operations/inspect/memberreader.h"
 #include "operations/model/actanswer.h"
 #include "redis/notouch.h"
 
@@ -71,12 +74,14 @@ private:
         m_connection.send({ "OBJECT", "REFCOUNT", m_sample.key }, [](const Result<ReplyView>& /*reply*/) {});
     }
     void readElements(KeyType type);
+    void readMembers();
     void checkIdleTime();
     void conclude();
     void inspectInstead(const QByteArray& key);
     void classify();
     void askTellingKey(const QByteArray& key);
     void recognise();
+    void publishMembers(bool isOfLock);
     void readHolders();
     void takeHolders(const LockReading& lock);
     void takeAge(qint64 sinceMs);
@@ -96,6 +101,7 @@ private:
     const SteadyTime m_startedAt;
     LockInspection m_seen;
     KeySample m_sample;
+    std::optional<KeyMembers> m_members; ///< until it is known whether the key is a lock
     QByteArrayList m_wantedHolders;
     FamilySet m_served;
     int m_awaited = 0; ///< answers about what is beside the key
@@ -188,13 +194,33 @@ void Inspection::readElements(KeyType type)
             self->m_sample.size = structure.size;
             self->m_sample.elements = std::move(structure.elements);
         }
-        self->conclude();
+        self->readMembers();
     };
     // Without a TTL, only the idle time itself can show a write since the previous round trip.
     if (m_seen.idleSeconds > 0 && m_seen.ttlMs < 0 && m_connection.supportsNoTouch())
         readIdleTime();
     announceRead();
     readStructure(m_connection, m_sample.key, type, std::move(read), false, m_bytes);
+}
+
+void Inspection::readMembers()
+{
+    m_members = membersInSample(m_sample);
+    if (m_members || m_error)
+        return conclude();
+    announceRead();
+    readFirstMembers(m_connection, m_sample, m_bytes, [self = shared_from_this()](KeyMembers members) {
+        self->m_members = std::move(members);
+        self->conclude();
+    });
+}
+
+void Inspection::publishMembers(bool isOfLock)
+{
+    if (!m_members)
+        return;
+    m_members->isOfLock = isOfLock || m_seen.isMarked;
+    m_seen.members = std::make_shared<const KeyMembers>(std::move(*m_members));
 }
 
 void Inspection::conclude()
@@ -281,7 +307,9 @@ void Inspection::recognise()
         m_sample.explicitMatch = true;
         match = m_registry.recognise(m_sample, m_served);
     }
+    publishMembers(match.id != FamilyId::None && match.own == Verdict::Lock);
     if (match.id == FamilyId::None) {
+        m_seen.hasMixedAges = haveMixedAges(m_sample);
         if (m_registry.isDeclaredAsData(m_sample.key))
             m_seen.noLock = QCoreApplication::translate(
                 "lockscope::Counts", "not a lock: the families file declares role = none for this key");
@@ -325,6 +353,7 @@ void Inspection::takeHolders(const LockReading& lock)
 {
     m_seen.mode = lock.mode;
     m_seen.held = lock.held;
+    m_seen.hasMixedAges = lock.hasMixedAges;
     m_seen.freePermits = lock.freePermits;
     m_seen.holderCount = lock.holderCount > 0 ? lock.holderCount : lock.holders.size();
     m_seen.hasToken = !lock.holders.empty();

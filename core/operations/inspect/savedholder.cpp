@@ -53,6 +53,25 @@ else
         if has(ARGV[i]) then return 0 end
     end
 end
+-- A list's member returns to its place: the list is appended anew, which keeps its TTL, and the old copy is removed.
+if kind == 'list' and found ~= 'none' and ARGV[9] ~= '' then
+    local old, merged, at = names(), {}, 1
+    redis.call('LREM', key, 1, table.concat(old) .. '-') -- removes nothing, but fails early if it is denied
+    for i = 8, last, 3 do
+        local place = tonumber(ARGV[i + 1])
+        local earlier = string.sub(ARGV[4], 1, 17 * place)
+        while at <= math.min(#old, place)
+            and string.find(earlier, string.sub(redis.sha1hex(old[at]), 1, 16), 1, true) do
+            table.insert(merged, old[at])
+            at = at + 1
+        end
+        table.insert(merged, ARGV[i])
+    end
+    for i = at, #old do table.insert(merged, old[i]) end
+    redis.call('RPUSH', key, unpack(merged))
+    for _, name in ipairs(old) do redis.call('LREM', key, 1, name) end
+    last = 0
+end
 -- A script is not rolled back, so a denied HPEXPIRE must fail while the field does not exist yet.
 for i = 8, last, 3 do
     if ARGV[i + 2] ~= '-1' then redis.call('HPEXPIRE', key, ARGV[i + 2], 'FIELDS', 1, ARGV[i]) end

@@ -12,7 +12,9 @@ struct SavedHolder {
     KeyType type = KeyType::Hash;
     HolderStorage::Sharing sharing = HolderStorage::Sharing::Limited;
     QByteArray blocker {}; ///< HolderStorage::blocker
-    std::vector<KeyElement> elements {}; ///< name, value or score, and a hash field's own TTL
+    /// Name, value or score, and a hash field's own TTL. The value of a list's member is the number of other elements
+    /// before it, or empty if it returns to the end.
+    std::vector<KeyElement> elements {};
     /// Hash fields that belong to no holder, such as a mode. They are written only if the key no longer exists.
     std::vector<KeyElement> sharedFields {};
     QByteArrayList otherDigests {}; ///< elementDigest() of every other element at the time of the release

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "families/model/ownerfield.h"
+#include "operations/model/memberscript.h"
 #include "operations/model/operationtext.h"
 #include "redis/scriptprobe.h"
 
@@ -72,6 +73,8 @@ QString partOfLockText()
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)
 {
+    if (target.members)
+        return memberReleaseCall(target);
     return actCall(family, target.act,
         { target.key, target.expectedToken, target.anyToken, target.ttlMs, target.newToken, otherSlots });
 }
@@ -107,6 +110,9 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
     } else if (word == QByteArrayView("new owner")) {
         setRetaken(result);
         result.error = newOwnerError();
+    } else if (word == QByteArrayView("new content")) {
+        setRetaken(result);
+        result.error = newContentError();
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
             OperationText::tr("this key is not a lock: its name or related keys indicate that its value (%1) is a "

@@ -4,6 +4,7 @@
 #include "base/result.h"
 #include "families/model/lockfamily.h"
 #include "families/model/seenhold.h"
+#include "locks/keymembers.h"
 #include "locks/lockrecord.h"
 #include "locks/oldvalue.h"
 #include "locks/status/serveridentity.h"
@@ -227,6 +228,9 @@ struct ForceReleaseTarget {
     QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
     QByteArrayList tokenParts {}; ///< holdPartsOf() the token: a value with these parts is the same hold
     bool mayBeData = false; ///< Release, TakeOver: refused unless the value is saved, even with `evenIfLost`
+    /// Release: if set, it is compared instead of the token. `expectedToken` then names a marked set's only selected
+    /// member, and is otherwise empty.
+    MemberRelease members {};
 
     /// Whether `token` is the expected one, or a renewal of it.
     [[nodiscard]] bool expects(const QByteArray& token) const;
@@ -326,6 +330,8 @@ struct LockInspection {
     bool keepsIdleTime = false; ///< Lockscope's reads do not reset `idleSeconds` on this server
     QHash<QByteArray, qint64> holderLeasesMs {}; ///< by token: the TTL of LockFamily::holderLeaseKey(); 0: expired
     KeyWrites writes {}; ///< up to the end of this read, if the request had a WatchTicket
+    SharedMembers members {}; ///< of a list, set, sorted set or hash; otherwise null
+    bool hasMixedAges = false; ///< LockExtras::hasMixedAges
 };
 
 /// How the masters of a quorum stand to the holder that a look found.

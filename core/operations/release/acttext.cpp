@@ -337,7 +337,7 @@ QString nextHolderText(const NextHolder& next)
 
 QString confirmationFingerprint(const QList<ForceReleaseTarget>& targets)
 {
-    if (targets.size() == 1 && !targets.first().anyToken)
+    if (targets.size() == 1 && !targets.first().anyToken && !targets.first().members)
         return tokenFingerprint(targets.first().expectedToken);
     QByteArray all;
     for (const ForceReleaseTarget& target : targets) {

@@ -46,7 +46,7 @@ std::optional<Error> predictedRefusal(
     if (!otherSlots.isEmpty() && !target.partly)
         return splitError(otherSlots);
     const std::optional<KeyType> type = target.family == FamilyId::None ? KeyType::String : family.keyType();
-    if (type && !lock.type.isEmpty() && keyTypeByName(lock.type) != *type)
+    if (type && !target.members && !lock.type.isEmpty() && keyTypeByName(lock.type) != *type)
         return wrongTypeError(lock.type);
     if (target.act != LockAct::Release) {
         if (std::optional<Error> refusal = scriptGuardRefusal(family, target, lock, !otherSlots.isEmpty()))

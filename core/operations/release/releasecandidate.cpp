@@ -107,6 +107,8 @@ bool isWithoutHold(const LockRecord& record)
 
 bool offersHolderChoice(const ReleaseCandidate& candidate)
 {
+    if (candidate.members)
+        return !candidate.result;
     const std::vector<LockHolder>& holders = candidate.found.holders;
     if (candidate.result || candidate.look == ReleaseCandidate::Look::Failed || holders.empty())
         return false;

@@ -66,6 +66,8 @@ struct ReleaseCandidate {
     QHash<QByteArray, HoldGuard> guards {}; ///< by token, for each selected hold
     QByteArrayList tokenParts {}; ///< holdPartsOf() the selected token, as a read has found it
     OwnerFieldsByToken ownerFields {}; ///< as each selected hold was first read
+    /// The previewed content, if the lock is released by its members. `chosen` then has the names of the selected ones.
+    SharedMembers members {};
     bool isPicked = false; ///< the operator set `chosen` after seeing the holders
     WatchTicket watch {};
     WatchUse watchUse = WatchUse::Never; ///< that the reads with `watch` have asked for

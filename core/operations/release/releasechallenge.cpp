@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "operations/release/acttext.h"
+#include "operations/release/memberplan.h"
 
 #include <QRegularExpression>
 
@@ -44,7 +45,8 @@ ReleaseTally ReleaseTally::of(const ReleaseReview& review)
         if (forecast.isSent()) {
             const QList<ForceReleaseTarget> targets = review.targetsAt(i);
             ++tally.locks;
-            tally.losesData = tally.losesData || review.losesDataAt(i);
+            tally.losesData
+                = tally.losesData || review.losesDataAt(i) || (review.at(i).members && needsTypedConsent(review.at(i)));
             tally.targets += targets.size();
             tally.hasSharedLock = tally.hasSharedLock || targets.constFirst().isOneOfSeveral;
         }

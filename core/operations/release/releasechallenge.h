@@ -14,7 +14,7 @@ struct ReleaseTally {
     qsizetype unchecked = 0;
     qsizetype riskiest = 0; ///< the index of the checked lock whose holder is most likely to be alive
     bool hasSharedLock = false; ///< a target is one of several holders
-    bool losesData = false; ///< see ReleaseReview::losesDataAt()
+    bool losesData = false; ///< see ReleaseReview::losesDataAt(); also for the members of an unmarked key
     bool isAllRead = true;
     bool lacksYes = false;
 

@@ -15,6 +15,7 @@
 #include "operations/release/acttext.h"
 #include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
+#include "operations/release/memberplan.h"
 #include "operations/release/predictedrefusal.h"
 
 #include <QCoreApplication>
@@ -44,18 +45,18 @@ std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
 {
     const LockInspection& found = candidate.found;
     // A set that was listed because of a mark is ordinary data again when the mark is removed.
-    const bool isUnknown = candidate.family() == FamilyId::None
+    const bool isUnknown = candidate.family() == FamilyId::None || (found.family == FamilyId::None && found.isMarked)
         || (found.family == FamilyId::None
             && FamilyRegistry::instance().family(candidate.family()).isPlainCollection());
     if (!isUnknown || found.type.isEmpty() || found.type == "string")
         return std::nullopt;
+    if (found.members)
+        return unknownCollectionError(found.type);
     Error error = wrongTypeError(found.type);
     error.detail
         = ReviewText::tr("Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it "
                          "is a lock, declare its layout in %2")
               .arg(displayText(found.type), standardFamilyFile());
-    if (found.type == "set" || found.type == "zset")
-        error.detail += ReviewText::tr(". If its members are the holders, you can mark the key as a lock instead");
     return error;
 }
 
@@ -125,6 +126,8 @@ QByteArrayList copiesInOtherSlots(const ReleaseCandidate& candidate, const Relea
 void predictOutcome(ForceReleaseResult& result, const LockInspection& found, const ReleaseAct& act)
 {
     const ForceReleaseTarget& target = result.target;
+    if (target.members)
+        return;
     if (!found.nodes.isEmpty()) {
         for (const NodeForecast& node : forecastNodes(found.nodes, target))
             result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
@@ -216,6 +219,8 @@ void ReleasePlanner::setServerFacts(FamilyId family, ReleaseImpact impact)
 
 QByteArrayList ReleasePlanner::meantTokens(const ReleaseCandidate& candidate) const
 {
+    if (candidate.members && !candidate.found.isMarkedCollection)
+        return {};
     if (candidate.chosen)
         return *candidate.chosen;
     if (m_aim == ReleaseAim::AllShown)
@@ -227,6 +232,8 @@ QByteArrayList ReleasePlanner::meantTokens(const ReleaseCandidate& candidate) co
 
 bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 {
+    if (candidate.members) // the comparison of the content is the guard
+        return false;
     if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
         return false;
 
@@ -238,7 +245,7 @@ bool ReleasePlanner::isGuarded(const ReleaseCandidate& candidate) const
 bool ReleasePlanner::mayRepeatInPreview(const ReleaseCandidate& candidate) const
 {
     // No shape of a token shows that it is new for each hold: a lock object can keep a random one for all of them.
-    return m_isPreviewed && candidate.seen.hasToken && !meantTokens(candidate).isEmpty();
+    return m_isPreviewed && !candidate.members && candidate.seen.hasToken && !meantTokens(candidate).isEmpty();
 }
 
 std::optional<Error> ReleasePlanner::unconfirmedWrite(const ReleaseCandidate& candidate) const
@@ -263,8 +270,20 @@ const ReleaseImpact* ReleasePlanner::serverFacts(const ReleaseCandidate& candida
     return findValue(m_serverFacts, int(candidate.family()));
 }
 
+std::optional<Error> ReleasePlanner::obstacleForMembers(const ReleaseCandidate& candidate, LockAct act) const
+{
+    if (act != LockAct::Release)
+        return makeError(ErrorKind::NotSupported, ReviewText::tr("The members of this key can only be released."));
+    const ReleaseImpact* facts = serverFacts(candidate);
+    if (facts && facts->scriptsDisabled)
+        return scriptRequiredError();
+    return predictedRefusal(memberTarget(candidate), candidate.found, facts);
+}
+
 std::optional<Error> ReleasePlanner::obstacleFor(const ReleaseCandidate& candidate, LockAct act) const
 {
+    if (candidate.members)
+        return obstacleForMembers(candidate, act);
     if (const QString obstacle = actObstacle(candidate.family(), act); !obstacle.isEmpty())
         return makeError(ErrorKind::NotSupported, obstacle);
     if (!candidate.found.noLock.isEmpty())
@@ -333,6 +352,8 @@ ReleaseForecast ReleasePlanner::forecastIfConfirmed(const ReleaseCandidate& cand
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, tooManyKeysText(keys, m_keyLimit)) };
     if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
         return { ReleaseOutcome::Refused, std::move(obstacle) };
+    if (candidate.members)
+        return memberForecast(candidate, m_isUnattended);
     if (std::optional<Error> unknown = unknownStructureError(candidate))
         return { ReleaseOutcome::Refused, std::move(unknown) };
     if (candidate.chosen && candidate.chosen->isEmpty())
@@ -371,7 +392,7 @@ QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCau
     QString why;
     if (caution == ReleaseCaution::MayBeNoLock)
         why = doubtOf(candidate);
-    else if (m_act.act == LockAct::Release)
+    else if (m_act.act == LockAct::Release && !candidate.members)
         why = restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
 
     // The forecast comes last, because it costs the most and few locks need it.
@@ -380,6 +401,8 @@ QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCau
 
 bool ReleasePlanner::losesData(const ReleaseCandidate& candidate) const
 {
+    if (candidate.members)
+        return false;
     const bool lacksUndo = candidate.impact && isUnsavable(candidate.impact->oldValue.value_or(OldValueState::Kept));
     return removesValue(m_act.act) && lacksUndo && mayBeApplicationData(candidate);
 }
@@ -416,6 +439,8 @@ ForceReleaseTarget ReleasePlanner::commonTarget(const ReleaseCandidate& candidat
 
 QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& candidate) const
 {
+    if (candidate.members)
+        return { memberTarget(candidate) };
     ForceReleaseTarget target = commonTarget(candidate);
     QByteArrayList tokens = meantTokens(candidate);
     if (tokens.isEmpty()) {

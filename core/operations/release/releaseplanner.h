@@ -66,6 +66,7 @@ public:
     [[nodiscard]] bool isPreviewed() const { return m_isPreviewed; }
     /// Whether the action is sent without a typed confirmation, as with --yes.
     void setUnattended(bool isUnattended) { m_isUnattended = isUnattended; }
+    [[nodiscard]] bool isUnattended() const { return m_isUnattended; }
     /// A string whose library is unknown is released as a lock of this library, if that only adds notifications.
     void chooseFamily(FamilyId family) { m_chosenFamily = family; }
     void setTakenOver(const TakenOverLocks& taken) { m_taken = taken; }
@@ -104,6 +105,7 @@ private:
     [[nodiscard]] ReleaseForecast forecastIfConfirmed(const ReleaseCandidate& candidate) const;
     [[nodiscard]] const ReleaseImpact* serverFacts(const ReleaseCandidate& candidate) const;
     [[nodiscard]] std::optional<Error> obstacleFor(const ReleaseCandidate& candidate, LockAct act) const;
+    [[nodiscard]] std::optional<Error> obstacleForMembers(const ReleaseCandidate& candidate, LockAct act) const;
     [[nodiscard]] ForceReleaseTarget commonTarget(const ReleaseCandidate& candidate) const;
 
     ReleaseAct m_act;

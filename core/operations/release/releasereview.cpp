@@ -14,6 +14,7 @@
 #include "operations/release/firstguard.h"
 #include "operations/release/guardedhold.h"
 #include "operations/release/holdcondition.h"
+#include "operations/release/memberplan.h"
 
 #include <QSet>
 
@@ -414,9 +415,13 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
         candidate.look = Look::Gone;
         return;
     }
+    // What a later read finds has not been previewed.
+    const bool isFirstRead = before.type.isEmpty();
+    if (isFirstRead && beginsWithMembers(candidate))
+        previewMembers(candidate);
     if (candidate.isNamed)
         showFirst(candidate);
-    if (found.isMarkedCollection && !candidate.isTokenGiven && !candidate.isPicked)
+    if (found.isMarkedCollection && !candidate.members && !candidate.isTokenGiven && !candidate.isPicked)
         candidate.chosen = QByteArrayList();
     if (isWrittenOnceMore(candidate))
         m_rewritten += index;
@@ -424,9 +429,43 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     m_holders.update(m_candidates, index);
 }
 
+bool ReleaseReview::beginsWithMembers(const ReleaseCandidate& candidate) const
+{
+    const LockRecord& seen = candidate.seen;
+    const LockInspection& found = candidate.found;
+    if (!m_givenMembers || count() != 1 || !hasReleasableMembers(found) || found.key != seen.key)
+        return false;
+
+    const bool isBoundToHold = candidate.condition || candidate.expectedDeadline;
+    const bool wasString = !candidate.isNamed && seen.type == KeyType::String && seen.hasToken && !isWithoutHold(seen);
+    // A script that names one holder of a busy set has seen no preview, and must not fail because of the others.
+    const bool namesOneHolder = found.isMarkedCollection && m_planner.isUnattended() && m_givenMembers == 1;
+    return !isBoundToHold && !wasString && !namesOneHolder;
+}
+
+/// Without a preview, "any token" can only mean the sole member.
+void ReleaseReview::previewMembers(ReleaseCandidate& candidate) const
+{
+    LockRecord shown = recordOf(candidate.found);
+    shown.id = candidate.seen.id;
+    shown.database = candidate.seen.database;
+    candidate.seen = shown;
+    candidate.isNamed = false;
+    candidate.members = candidate.found.members;
+
+    const bool meansAll
+        = aim() == ReleaseAim::AllShown || (aim() == ReleaseAim::Whoever && candidate.members->size == 1);
+    candidate.chosen = meansAll ? candidate.members->names() : QByteArrayList();
+}
+
 void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const
 {
     const LockInspection& found = candidate.found;
+    if (candidate.members) {
+        const bool isSame = hasReleasableMembers(found) && found.members->hasSameContent(*candidate.members);
+        candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
+        return;
+    }
     const QByteArrayList meant = candidate.chosen || aim() == ReleaseAim::AllShown
         ? m_planner.meantTokens(candidate)
         : QByteArrayList { candidate.seen.token };
@@ -457,6 +496,11 @@ void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
 {
     if (!candidate.impact)
         return;
+    // These are about the script of a family, and about a dump of the key.
+    if (candidate.members) {
+        candidate.impact->missingRights.clear();
+        candidate.impact->oldValue = OldValueState::Kept;
+    }
     const QByteArrayList meant = m_planner.meantTokens(candidate);
     candidate.impact->seen = shownHolderOf(candidate, meant.value(0, candidate.found.token));
     candidate.impact->releasesTogether = !m_planner.otherKeysOf(candidate).isEmpty();
@@ -525,6 +569,10 @@ void ReleaseReview::adopt(qsizetype index)
     // Of several new holders, none is a target until the operator selects it.
     const bool needsChoice = candidate.found.holders.size() > 1 || candidate.found.isMarkedCollection;
     candidate.chosen = needsChoice ? std::optional(QByteArrayList()) : std::nullopt;
+    if (std::exchange(candidate.members, nullptr) && hasReleasableMembers(candidate.found)) {
+        candidate.members = candidate.found.members;
+        candidate.chosen = QByteArrayList();
+    }
     candidate.impact.reset();
     candidate.look = ReleaseCandidate::Look::Same;
     m_accepted = {};
@@ -537,7 +585,8 @@ void ReleaseReview::choose(qsizetype index, const QByteArrayList& tokens)
     candidate.chosen = tokens;
     candidate.isPicked = candidate.found.exists;
     LockRecord& seen = candidate.seen;
-    if (!tokens.isEmpty() && tokens.first() != seen.token) {
+    const bool areTokens = !candidate.members || candidate.found.isMarkedCollection;
+    if (areTokens && !tokens.isEmpty() && tokens.first() != seen.token) {
         seen.token = tokens.first();
         seen.extras.set(&LockExtras::owner, ownerText(PublicToken(seen.family, seen.key, seen.token).ownerHints()));
     }
@@ -577,7 +626,8 @@ QStringList ReleaseReview::warningsAt(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
     QStringList warnings;
-    if (candidate.seen.hasToken && (candidate.family() == FamilyId::None || candidate.hasSharedToken()))
+    if (candidate.seen.hasToken && !candidate.members
+        && (candidate.family() == FamilyId::None || candidate.hasSharedToken()))
         warnings += sharedTokenText(candidate.family(), candidate.seen.token, candidate.found.ownerFields);
     if (!candidate.guards.isEmpty())
         warnings += unguardedText(candidate.found);

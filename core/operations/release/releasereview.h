@@ -40,6 +40,10 @@ public:
     void setPreviewed(bool isPreviewed) { m_planner.setPreviewed(isPreviewed); }
     void setUnattended(bool isUnattended) { m_planner.setUnattended(isUnattended); } ///< see ReleasePlanner
     void chooseFamily(FamilyId family) { m_planner.chooseFamily(family); } ///< see ReleasePlanner
+    /// For a front end that previews members: if the review has one lock, and its first read finds a small collection
+    /// that no library accounts for, that is released by its members (ReleaseCandidate::members). Call it before the
+    /// first read. `givenTokens` is the number of members that the operator has named, and that choose() will get.
+    void offerMembers(qsizetype givenTokens = 0) { m_givenMembers = givenTokens; }
     /// Uses the client tracking that was started before the scan. Call it before the first read.
     void useTracking(TrackingTicket ticket) { m_tracking = std::move(ticket); }
 
@@ -185,6 +189,8 @@ public:
 
 private:
     static void showFirst(ReleaseCandidate& candidate);
+    [[nodiscard]] bool beginsWithMembers(const ReleaseCandidate& candidate) const;
+    void previewMembers(ReleaseCandidate& candidate) const;
     void judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const;
     void focusImpact(ReleaseCandidate& candidate);
     void updateGuards(ReleaseCandidate& candidate) const;
@@ -193,6 +199,7 @@ private:
     QList<ReleaseCandidate> m_candidates;
     ReleasePlanner m_planner;
     TrackingTicket m_tracking; // null until a lock needs it
+    std::optional<qsizetype> m_givenMembers; // no value: members are not offered
     BatchHolders m_holders;
     QSet<qsizetype> m_rewritten; // locks with an unconfirmed write that a later read has found written again
     QSet<QByteArray> m_acknowledgedWriters;

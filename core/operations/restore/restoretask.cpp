@@ -296,6 +296,12 @@ void RestoreTask::takeReply(qsizetype node, const Result<NodeRestore>& reply, co
 
 bool RestoreTask::isRestoredIn(const LockInspection& seen) const
 {
+    // The audit log has no fingerprint of members that were released without a token.
+    if (m_holder && m_result.tokenFingerprint.isEmpty()) {
+        const QByteArrayList names = seen.members ? seen.members->names() : QByteArrayList();
+        const auto isBack = [&names](const KeyElement& member) { return names.contains(member.name); };
+        return std::ranges::all_of(m_holder->elements, isBack);
+    }
     if (!m_ttlChange) {
         const std::optional<QByteArray> token = tokenWithFingerprint(seen, m_result.tokenFingerprint);
         return token && (!m_holder || hasSavedOwner(seen.ownerFields.value(*token), *m_holder));

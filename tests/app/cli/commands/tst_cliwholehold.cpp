@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
@@ -8,8 +9,11 @@
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
+#include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
+#include <algorithm>
 #include <functional>
 
 using namespace lockscope;
@@ -43,6 +47,16 @@ private Q_SLOTS:
     void markedMembersAreRestoredWithTheirScores();
     void aMarkedMemberMustBeNamed();
     void anUnmarkedSetIsRefusedByLockscope();
+    void showPrintsMembersWithTheirAges();
+    void showReadsLittleOfLargeCollections();
+    void showMasksSecrets();
+    void aConfirmedCollectionIsReleasedAndRestored_data();
+    void aConfirmedCollectionIsReleasedAndRestored();
+    void aChangedCollectionIsLeftAlone_data();
+    void aChangedCollectionIsLeftAlone();
+    void unattendedReleasesNeedAMarkAndEachMember();
+    void largeCollectionsAreNotReleased();
+    void membersStayOutOfNotesAndReports();
     void namedKeysFollowTheCluster();
 
 private:
@@ -56,6 +70,10 @@ private:
     {
         const qint64 id = released.json().value(u"results").toArray().at(0).toObject().value(u"audit_id").toInteger();
         return run("restore --json --yes " + QByteArray::number(id));
+    }
+    QJsonArray shownMembers(const QByteArray& key)
+    {
+        return run("show --json " + key).json().value(u"members").toArray();
     }
     /// Calls `meanwhile` while the confirmation is shown, and returns the exit status.
     int confirm(const QByteArray& selection, const std::function<void()>& meanwhile);
@@ -297,13 +315,16 @@ void CliWholeHoldTest::markedMembersAreRestoredWithTheirScores()
 void CliWholeHoldTest::aMarkedMemberMustBeNamed()
 {
     QCOMPARE(run("families --mark tenant:7 lock").status, 0);
+    QByteArrayList selections { "--match tenant:*", "--match tenant:* --any-token --possible",
+        "--filter holder:=msg_a" };
     for (const char* member : { "msg_a", "msg_b" }) {
         m_cli->ask({ "SADD", "tenant:7", member });
         const QByteArray before = ask("SCARD tenant:7");
-        for (const char* selection : { "tenant:7 --any-token", "--match tenant:*",
-                 "--match tenant:* --any-token --possible", "--filter holder:=msg_a" }) {
+        if (before != "1")
+            selections += "tenant:7 --any-token";
+        for (const QByteArray& selection : std::as_const(selections)) {
             const CliResult refused = release(selection);
-            QVERIFY2(refused.status == 1 && refused.out.contains("--expect-token"), selection);
+            QVERIFY2(refused.status == 1 && refused.out.contains("--expect-token"), selection.constData());
             QCOMPARE(ask("SCARD tenant:7"), before);
         }
     }
@@ -325,6 +346,188 @@ void CliWholeHoldTest::anUnmarkedSetIsRefusedByLockscope()
     QCOMPARE(refused.status, 3);
     QVERIFY2(said.contains("mark the key") && !said.contains("server refused"), said.constData());
     QCOMPARE(ask("SCARD tenant:7"), "1");
+}
+
+void CliWholeHoldTest::showPrintsMembersWithTheirAges()
+{
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    ask("ZADD slots " + QByteArray::number(now - 1510) + " dead " + QByteArray::number(now + 7230) + " later 5 plain");
+    const QByteArray text = run("show slots").out;
+    QVERIFY2(text.contains("plain  5\n") && text.contains("(25 m") && text.contains("(in 2 h"), text.constData());
+
+    const QJsonArray members = shownMembers("slots");
+    QCOMPARE(members.size(), 3);
+    QVERIFY(members.at(0)[u"age_ms"].isNull());
+    QCOMPARE(members.at(1)[u"name"].toString(), u"dead");
+    QCOMPARE(members.at(1)[u"age_ms"].toInteger() / 60'000, 25);
+
+    ask("HSET workers web " + QByteArray::number((now - 1510) * 1000));
+    QVERIFY(run("show workers").out.contains("(25 m"));
+}
+
+void CliWholeHoldTest::showReadsLittleOfLargeCollections()
+{
+    m_cli->ask({ "EVAL",
+        "for i = 1, 5000 do redis.call('ZADD', 'ranks', i, 'm' .. i) redis.call('SADD', 'tags', 'm' .. i) end "
+        "redis.call('RPUSH', 'blobs', string.rep('x', 4e6), string.rep('y', 4e6)) "
+        "redis.call('RPUSH', 'pages', string.rep('x', 3000))",
+        "0" });
+    const auto sentBytes = [this] {
+        const QByteArray stats = ask("INFO stats");
+        const QByteArray rest = stats.sliced(stats.indexOf("total_net_output_bytes:")).split(':').at(1);
+        return rest.simplified().split(' ').constFirst().toLongLong();
+    };
+
+    QCOMPARE(shownMembers("ranks").at(0)[u"name"].toString(), u"m1");
+    QCOMPARE(shownMembers("tags").size(), 32);
+    QVERIFY(run("show ranks").out.contains("and 4968 more"));
+    QCOMPARE(shownMembers("pages").at(0)[u"name"].toString().size(), 1024);
+    QVERIFY(shownMembers("pages").at(0)[u"truncated"].toBool());
+
+    const qint64 before = sentBytes();
+    QVERIFY(run("show blobs").out.contains("too large"));
+    QVERIFY(before > 0 && sentBytes() - before < 1'000'000);
+}
+
+void CliWholeHoldTest::showMasksSecrets()
+{
+    ask("HSET account:7 plan gold password hunter2");
+    ask("SADD api_keys hunter2");
+    ask("HSET otp:7 hunter2 hunter2");
+    for (const QByteArray& key : QByteArrayList { "account:7", "api_keys", "otp:7" }) {
+        const QByteArray text = run("show " + key).out;
+        QVERIFY2(text.contains("[masked]") && !text.contains("hunter2"), text.constData());
+        QVERIFY(!run("show --json " + key).out.contains("hunter2"));
+        QVERIFY(!run("force-release --any-token --dry-run --verbose " + key).out.contains("hunter2"));
+    }
+    QVERIFY(run("show account:7").out.contains("plan  gold"));
+}
+
+void CliWholeHoldTest::aConfirmedCollectionIsReleasedAndRestored_data()
+{
+    QTest::addColumn<QByteArray>("fill");
+    QTest::addColumn<QByteArray>("read");
+    QTest::addColumn<QByteArray>("rest");
+    QTest::newRow("list") << "RPUSH slots a b a c d"_ba
+                          << "LRANGE slots 0 -1"_ba
+                          << "b a d"_ba;
+    QTest::newRow("set") << "SADD slots a b c"_ba
+                         << "SORT slots ALPHA"_ba
+                         << "b"_ba;
+    QTest::newRow("zset") << "ZADD slots 0.1234567890123456 a 2 b inf c"_ba
+                          << "ZRANGE slots 0 -1 WITHSCORES"_ba
+                          << "b 2"_ba;
+    QTest::newRow("hash") << "HSET slots a x b y c z"_ba
+                          << "HMGET slots a b c"_ba
+                          << " y "_ba;
+}
+
+void CliWholeHoldTest::aConfirmedCollectionIsReleasedAndRestored()
+{
+    QFETCH(QByteArray, fill);
+    QFETCH(QByteArray, read);
+    QFETCH(QByteArray, rest);
+    ask(fill);
+    ask("EXPIRE slots 6000");
+    const QByteArray before = ask(read);
+    const auto undoNewest = [this] {
+        const QString entries = QString::fromUtf8(run("audit --json").out);
+        qint64 newest = 0;
+        for (const QRegularExpressionMatch& match : QRegularExpression(u"\"id\":(\\d+)"_s).globalMatch(entries))
+            newest = std::max(newest, match.captured(1).toLongLong());
+        return run("restore --yes " + QByteArray::number(newest)).status;
+    };
+
+    QCOMPARE(confirm("slots --expect-token a --expect-token c", [] {}), 0);
+    QCOMPARE(ask(read), rest);
+    QCOMPARE(undoNewest(), 0);
+    QCOMPARE(ask(read), before);
+
+    QCOMPARE(confirm("slots", [] {}), 0);
+    QCOMPARE(ask("EXISTS slots"), "0");
+    QCOMPARE(undoNewest(), 0);
+    QCOMPARE(ask(read), before);
+    QVERIFY(ask("TTL slots").toInt() > 5000);
+}
+
+void CliWholeHoldTest::aChangedCollectionIsLeftAlone_data()
+{
+    QTest::addColumn<QByteArray>("fill");
+    QTest::addColumn<QByteArray>("change");
+    QTest::addColumn<bool>("isMarked");
+    QTest::newRow("list") << "RPUSH slots a b"_ba
+                          << "RPOPLPUSH slots slots"_ba << false;
+    QTest::newRow("hash") << "HSET slots a x b y"_ba
+                          << "HSET slots b z"_ba << false;
+    // A marked set is not read again, so only the script can notice these.
+    QTest::newRow("set") << "SADD slots a b"_ba
+                         << "SADD slots c"_ba << true;
+    QTest::newRow("zset") << "ZADD slots 1 a 2 b"_ba
+                          << "ZADD slots 3 b"_ba << true;
+}
+
+void CliWholeHoldTest::aChangedCollectionIsLeftAlone()
+{
+    QFETCH(QByteArray, fill);
+    QFETCH(QByteArray, change);
+    QFETCH(bool, isMarked);
+    ask(fill);
+    if (isMarked)
+        QCOMPARE(run("families --mark slots lock").status, 0);
+
+    QByteArray changed;
+    const auto write = [&] {
+        ask(change);
+        changed = ask("DUMP slots");
+    };
+    QCOMPARE(confirm("slots", write), 1);
+    QCOMPARE(ask("DUMP slots"), changed);
+}
+
+void CliWholeHoldTest::unattendedReleasesNeedAMarkAndEachMember()
+{
+    ask("RPUSH slots a b c");
+    QCOMPARE(release("slots --any-token").status, 3);
+    QCOMPARE(release("slots --expect-token a").status, 3);
+    QCOMPARE(run("families --mark slots lock").status, 0);
+    QVERIFY(release("slots --any-token").out.contains("--expect-token"));
+    QCOMPARE(release("slots --expect-token a --expect-token x").status, 1);
+    QVERIFY(release("--match slots --any-token").status != 0);
+    QVERIFY(release("slots other --expect-token a").status != 0);
+    QCOMPARE(ask("LRANGE slots 0 -1"), "a b c");
+
+    QCOMPARE(release("slots --expect-token a --expect-token c").status, 0);
+    QCOMPARE(ask("LRANGE slots 0 -1"), "b");
+    const CliResult last = release("slots --any-token");
+    QCOMPARE(ask("EXISTS slots"), "0");
+    QCOMPARE(undo(last).status, 0);
+    QCOMPARE(ask("LRANGE slots 0 -1"), "b");
+}
+
+void CliWholeHoldTest::largeCollectionsAreNotReleased()
+{
+    QCOMPARE(run("families --mark slots lock").status, 0);
+    m_cli->ask({ "EVAL", "for i = 1, 33 do redis.call('RPUSH', 'slots', 'm' .. i) end", "0" });
+    QCOMPARE(release("slots --expect-token m1").status, 3);
+    QCOMPARE(ask("RPOP slots"), "m33");
+    QCOMPARE(release("slots --expect-token m1").status, 0);
+    QCOMPARE(ask("LLEN slots"), "31");
+}
+
+void CliWholeHoldTest::membersStayOutOfNotesAndReports()
+{
+    ask("RPUSH slots private-job");
+    QByteArray written = run("show slots --note").out;
+    QCOMPARE(run("families --mark slots lock").status, 0);
+    const QString report = m_cli->path(u"report.json"_s);
+    const CliResult released = release("slots --expect-token private-job --report " + report.toUtf8());
+    QCOMPARE(released.status, 0);
+
+    QFile file(report);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    written += released.out + file.readAll() + run("audit --json").out + run("show slots --note").out;
+    QVERIFY(written.contains("slots") && !written.contains("private-job"));
+    QVERIFY(!written.contains(tokenFingerprint("private-job").toLatin1()));
 }
 
 void CliWholeHoldTest::namedKeysFollowTheCluster()
