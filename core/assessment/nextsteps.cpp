@@ -322,6 +322,18 @@ NextStep stepForRefusalWithoutTtl(const Problem& problem, const CommandTarget& t
         commandForFirstKey("diagnose", problem, target));
 }
 
+/// Skipped attempts and standbys are harmless only while the holder lives.
+QString adviceForHarmlessBlocking(const Assessment& verdict)
+{
+    const QString holder = verdict.liveness == Liveness::Alive
+        ? StepText::tr("The holder is active.")
+        : StepText::tr("Check whether the holder is still running.");
+    const QString others = verdict.isOnlyRefused()
+        ? StepText::tr("While it works, a skipped attempt may be normal.")
+        : StepText::tr("While it works, the waiters may be standby processes.");
+    return holder + u' ' + others;
+}
+
 QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
 {
     if (problem.locks.empty())
@@ -340,18 +352,14 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         && (problem.verdict.isOnlyRefused() || problem.verdict.lastSign == unknownTime)
         && (evidenceIn(*problem.locks.front()).isGroupNeverReleased
             || evidenceIn(*problem.locks.front()).isGroupGrowing))
-        return {
-            { StepText::tr(
-                  "Similar keys are rarely or never released. No action is needed if these keys are meant to expire."),
-                {} }
-        };
+        return { { StepText::tr("Similar keys are rarely or never released. Unless they are meant to expire, check "
+                                "whether the holder is still running."),
+            {} } };
     if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused()
         && !problem.locks.front()->hasDeadline() && !problem.verdict.mayStillRenew())
         return { stepForRefusalWithoutTtl(problem, target) };
-    if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused())
-        return { { StepText::tr("No action is needed if one skipped attempt is expected during this work."), {} } };
     if (problem.severity == TraceSeverity::Info)
-        return { { StepText::tr("No action is needed if the waiters are standby processes."), {} } };
+        return { { adviceForHarmlessBlocking(problem.verdict), {} } };
     if (evidenceIn(*problem.locks.front()).isExhaustedCounter) {
         return { { StepText::tr("A crashed holder never returns its permit. Count the running holders, and add the "
                                 "missing permits with the library. Deleting the key frees none."),

@@ -152,8 +152,8 @@ QString refusingKeyEvidence(const Problem& problem)
 {
     const PeriodValues& values = problem.values;
     QString text = (values.count > 0
-            ? ProblemText::tr("Clients keep trying, but the key has not changed for at least %1.")
-            : ProblemText::tr("Clients keep trying, but the key has not changed for at least %1, and has no TTL."))
+            ? ProblemText::tr("Clients keep trying, but no release was seen for at least %1.")
+            : ProblemText::tr("Clients keep trying, but no release was seen for at least %1, and the key has no TTL."))
                        .arg(longestWaitText(values));
     if (!problem.verdict.isAgeProven && problem.verdict.heldFor.count() > 0) {
         text += u' '

@@ -90,10 +90,28 @@ QString errorTitle(ErrorKind kind)
     return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "internal error"));
 }
 
+namespace {
+
+/// Lockscope has declined the request, and the detail says why. The kind then only selects the exit code.
+bool isExplainedRefusal(const Error& error)
+{
+    const bool isDeclined = error.kind == ErrorKind::Usage || error.kind == ErrorKind::NotSupported;
+    const bool isOwn = error.serverCode.isEmpty() && troubleOf(error) == Trouble::None;
+    return isDeclined && isOwn && !error.detail.isEmpty();
+}
+
+} // namespace
+
 QString errorMessage(const Error& error)
 {
     const Diagnosis diagnosis = diagnose(error);
     QString text = diagnosis.what.isEmpty() ? errorTitle(error.kind) : diagnosis.what;
+    if (isExplainedRefusal(error) && diagnosis.what.isEmpty()) {
+        // The detail of a usage error is a whole sentence.
+        if (error.kind == ErrorKind::Usage && error.endpoint.isEmpty())
+            return error.detail;
+        text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "refused"));
+    }
     // The likely cause of a lost reply must not read as if nothing had happened.
     if (error.kind == ErrorKind::OutcomeUnknown && !diagnosis.what.isEmpty())
         text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "outcome unknown (possible cause: %1)")).arg(text);
@@ -215,8 +233,8 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "locks can still be released, but acquiring a lock requires free memory"));
     case ErrorKind::NotSupported:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "this operation is not supported with the current server, file, program or settings"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "try another action, or check the server's version and settings"));
     case ErrorKind::NotHeld:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:
@@ -301,7 +319,10 @@ QString errorHint(const Error& error)
 
 QString errorNote(const Error& error)
 {
-    return errorMessage(error) + QStringLiteral(" (") + errorHint(error) + QLatin1Char(')');
+    const QString hint = errorHint(error);
+    if (isExplainedRefusal(error) && hint == hintOfKind(error.kind))
+        return errorMessage(error);
+    return errorMessage(error) + QStringLiteral(" (") + hint + QLatin1Char(')');
 }
 
 } // namespace lockscope

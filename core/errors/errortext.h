@@ -12,7 +12,7 @@ namespace lockscope {
 [[nodiscard]] QString errorMessage(const Error& error);
 /// What works nevertheless and what the operator can do about it, in one translated line; never empty.
 [[nodiscard]] QString errorHint(const Error& error);
-/// Both in one line: `MESSAGE (HINT)`.
+/// Both in one line: `MESSAGE (HINT)`. A refusal that gives its own reason gets no general hint.
 [[nodiscard]] QString errorNote(const Error& error);
 /// With its first letter in upper case, for a message that begins a sentence.
 [[nodiscard]] QString capitalized(QString text);

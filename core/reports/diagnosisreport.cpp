@@ -110,22 +110,6 @@ QString groupCountsLine(const ProblemReport& diagnosis, bool isFull)
     return isOutdated ? IncidentText::tr("%1 The present state of these groups is unknown.").arg(text) : text;
 }
 
-QString nothingSeenAdvice(const ProblemReport& diagnosis)
-{
-    if (diagnosis.coverage.has(BlindSpot::Kind::DatabasesLeftOut)) {
-        return IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
-                                "expected a lock, observe for longer with --duration, and check the database number.");
-    }
-    return IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
-                            "expected a lock, observe for longer with --duration, and check the server address.");
-}
-
-QString unrecognizedLockAdvice()
-{
-    return IncidentText::tr("The lock may also be unrecognized, if neither its name nor its value suggests a lock. To "
-                            "name it, use diagnose --key KEY, or run families --mark KEY lock.");
-}
-
 /// One line for each group, except for a lock that one of the `entries` describes.
 QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentSection>& entries, bool isFull)
 {
@@ -146,7 +130,7 @@ QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentS
         }
 
         LockCard card = selectionCard(holds, context);
-        card.reason = IncidentText::tr("no TTL; too recent to judge");
+        card.reason = IncidentText::tr("no TTL; not observed long enough for a verdict");
         lines += cardHeadline(card);
     }
 
@@ -165,7 +149,7 @@ QStringList youngPossibleLockLines(const Incident& incident)
         const auto hasKey = [&key](const GroupSummary& group) { return group.keys.contains(key.key); };
         const bool isYoung = diagnosis.takenAt - key.unchangedSince < threshold::oldHold;
         if (isLikely && isYoung && std::ranges::none_of(diagnosis.groups, hasKey))
-            lines += IncidentText::tr("Possible lock, too recent to judge: %1")
+            lines += IncidentText::tr("Possible lock, not observed long enough for a verdict: %1")
                          .arg(possibleLockLine(key, diagnosis.takenAt));
     }
     return lines;
@@ -208,7 +192,7 @@ QStringList incidentClosingLines(const Incident& incident, bool isFull, bool sta
     if (const QString counts = groupCountsLine(diagnosis, isFull); statesTotals && !counts.isEmpty())
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
-        lines << nothingSeenAdvice(diagnosis) << unrecognizedLockAdvice();
+        lines += IncidentText::tr("If you expected a lock, use a longer --duration, or name it with --key.");
 
     if (incident.nonLocks > 0)
         lines += nonLocksText(incident.nonLocks) + u'.';
@@ -460,8 +444,8 @@ QStringList incidentRemarks(const Incident& incident)
     QStringList lines;
     for (const std::vector<SharedLock>& holds : incident.diagnosis.youngWithoutTtl) {
         const QString line = holds.size() == 1
-            ? IncidentText::tr("%1 has no TTL, but is too recent to judge.")
-            : IncidentText::tr("Locks like %1 have no TTL, but are too recent to judge.");
+            ? IncidentText::tr("%1 has no TTL, but was not observed long enough for a verdict.")
+            : IncidentText::tr("Locks like %1 have no TTL, but were not observed long enough for a verdict.");
         lines += line.arg(displayText(holds.front()->key));
     }
     return lines + youngPossibleLockLines(incident) + furtherSlowdownLines(incident, true)

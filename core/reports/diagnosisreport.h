@@ -50,7 +50,7 @@ void addOmissions(Incident& incident, const WatchStatus& status);
     const Incident& incident, bool isFull, int cells = 0, TextReader reader = TextReader::Script);
 /// The first line of incidentToText(), as a script gets it.
 [[nodiscard]] QString incidentFirstLine(const Incident& incident);
-/// What incidentToText() says beside its problems, leads and tables: locks that are too recent to judge, slowdowns, and
+/// What incidentToText() says beside its problems, leads and tables: locks that have no verdict yet, slowdowns, and
 /// what was not seen. It counts no locks, because the report of a watch has only a sample of them.
 [[nodiscard]] QStringList incidentRemarks(const Incident& incident);
 /// One document without a line end; docs/reference/json.md describes its fields.

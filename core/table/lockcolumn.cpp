@@ -190,6 +190,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .id = "remaining",
         .alias = "ttl",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "REMAINING"),
+        .terminalHeader = QT_TRANSLATE_NOOP("lockscope::Cli", "TTL"),
         .title = QT_TRANSLATE_NOOP("lockscope::LockColumns", "TTL"),
         .tip = QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The remaining TTL. This column sorts by expiry time, and locks without a TTL come last."),

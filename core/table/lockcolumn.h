@@ -63,8 +63,8 @@ struct LockColumnSpec {
     LockColumn column {};
     const char* id = nullptr; ///< stable: `--columns`, `--sort` and saved layouts
     const char* alias = nullptr; ///< another name that the user can type; may be null
-    const char* header = nullptr; ///< stable: text output. Untranslated, context lockscope::Cli
-    const char* terminalHeader = nullptr; ///< replaces `header` in the terminal UI; may be null
+    const char* header = nullptr; ///< stable: piped tables. Untranslated, context lockscope::Cli
+    const char* terminalHeader = nullptr; ///< replaces `header` on a terminal; may be null
     const char* title = nullptr; ///< in the window. Untranslated, context lockscope::LockColumns
     const char* tip = nullptr; ///< what the column shows and how it sorts; same context as `title`
     bool isNumber = false; ///< aligned to the right

@@ -51,8 +51,7 @@ QString refusedText(const ForceReleaseResult& result)
         : ReleaseWords::tr("Refused; nothing was deleted.");
     if (!result.error)
         return text;
-    return text + QLatin1Char(' ') + errorMessage(*result.error) + QStringLiteral(" (") + errorHint(*result.error)
-        + QLatin1Char(')');
+    return text + QLatin1Char(' ') + errorNote(*result.error);
 }
 
 QString unknownText(const ForceReleaseResult& result)

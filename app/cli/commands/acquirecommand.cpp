@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/shortkey.h"
 #include "cli/commands/commands.h"
+#include "cli/options/commandtarget.h"
 #include "cli/options/unitoptions.h"
 #include "cli/output/granttext.h"
 #include "cli/session/lockedchild.h"
@@ -91,6 +92,21 @@ Status checkScripts(Session& session, const QByteArray& key)
     refused.detail += Cli::tr(
         "the lock was not acquired: Lua scripts are not allowed, and they are needed to renew and release the lock");
     return fail(refused);
+}
+
+/// Scripts read the token from a pipe.
+void writeGrant(Session& session, const AcquireGrant& grant)
+{
+    const Invocation& invocation = session.invocation();
+    session.write(session.wantsShortText() ? missingVotesText(grant) : grantText(grant, invocation.json));
+    if (invocation.json || !session.streams().outIsTerminal)
+        return;
+
+    const CommandTarget target = commandTarget(invocation);
+    const int database = grant.place.database < 0 ? target.database : grant.place.database;
+    session.writeReport(acquiredText(grant, database, target));
+    if (const QString advice = target.passwordCommandAdvice(); !advice.isEmpty())
+        session.writeLine(advice);
 }
 
 /// Whether an argument is text: others cannot be given to a child as they are.
@@ -190,7 +206,7 @@ Result<int> AcquireCommand::run(Session& session)
     }
     if (!m_child.isEmpty())
         return LockedChild(session, *grant).run(m_child);
-    session.write(grantText(*grant, invocation().json));
+    writeGrant(session, *grant);
     if (session.outputClosed()) {
         giveBack(session, *grant);
         return fail(ErrorKind::Storage, QStringLiteral("standard output is closed, so the token could not be printed"));

@@ -16,11 +16,7 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr std::array titles { QT_TRANSLATE_NOOP("lockscope::Cli", "PATTERN"),
-    QT_TRANSLATE_NOOP("lockscope::Cli", "FAMILY"), QT_TRANSLATE_NOOP("lockscope::Cli", "LOCKS SEEN"),
-    QT_TRANSLATE_NOOP("lockscope::Cli", "CONFIDENCE"), QT_TRANSLATE_NOOP("lockscope::Cli", "NO TTL"),
-    QT_TRANSLATE_NOOP("lockscope::Cli", "EXAMPLE") };
-using PatternRow = std::array<QString, titles.size()>;
+using PatternRow = std::array<QString, 6>;
 
 constexpr int widestPatternCell = 60;
 /// Patterns for the command line to go on with: likely ones, and not more than somebody reads.
@@ -34,14 +30,14 @@ PatternRow patternRow(const PatternProposal& proposal)
         QString::number(proposal.noTtl), displayText(proposal.examples.value(0), widestPatternCell) };
 }
 
-QString patternTable(const QList<PatternProposal>& proposals)
+QString patternTable(const QList<PatternProposal>& proposals, bool isOnTerminal)
 {
-    std::vector<PatternRow> rows(1);
-    for (size_t i = 0; i < titles.size(); ++i)
-        rows[0][i] = Cli::tr(titles[i]);
+    const PatternRow titles { Cli::tr("PATTERN"), columnTitle(LockColumn::Family, isOnTerminal), Cli::tr("LOCKS SEEN"),
+        Cli::tr("CONFIDENCE"), Cli::tr("NO TTL"), Cli::tr("EXAMPLE") };
+    std::vector<PatternRow> rows { titles };
     for (const PatternProposal& proposal : proposals)
         rows.push_back(patternRow(proposal));
-    std::array<int, titles.size()> widths {};
+    std::array<int, std::tuple_size_v<PatternRow>> widths {};
     for (const PatternRow& row : rows) {
         for (size_t i = 0; i < row.size(); ++i)
             widths[i] = std::max(widths[i], cellWidth(row[i]));
@@ -135,7 +131,7 @@ Result<int> DiscoverCommand::run(Session& session)
     if (report->proposals.isEmpty()) {
         session.writeLine(nothingText(*report, commandTarget(invocation())));
     } else {
-        session.writeReport(patternTable(report->proposals).toUtf8());
+        session.writeReport(patternTable(report->proposals, session.streams().outIsTerminal).toUtf8());
         session.writeLine(QLatin1Char('\n') + nextCommand(report->proposals, invocation()));
     }
     session.note(

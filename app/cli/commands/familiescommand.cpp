@@ -48,10 +48,11 @@ QString familyTable(const std::vector<QStringList>& rows)
     return text;
 }
 
-QString familiesText(const FamilyOverview& overview)
+QString familiesText(const FamilyOverview& overview, bool isOnTerminal)
 {
     const FamilyRegistry& registry = *overview.registry;
-    std::vector<QStringList> rows { { Cli::tr("FAMILY"), Cli::tr("FROM"), Cli::tr("KEYS") } };
+    std::vector<QStringList> rows { { columnTitle(LockColumn::Family, isOnTerminal), Cli::tr("FROM"),
+        Cli::tr("KEYS") } };
     for (const QByteArray& name : registry.names()) {
         const FamilyId id = registry.byName(name);
         const DeclaredFamily* declared = registry.declared(id);
@@ -91,11 +92,11 @@ QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting
 
 QString previewTtlText(qint64 ms) { return ms < 0 ? QStringLiteral("-") : durationText(Milliseconds(ms)); }
 
-QString previewText(const FamilyOverview& overview)
+QString previewText(const FamilyOverview& overview, bool isOnTerminal)
 {
     const FamilyRegistry& registry = *overview.registry;
-    std::vector<QStringList> rows { { Cli::tr("FAMILY"), Cli::tr("KEY"), Cli::tr("MATCHES"), Cli::tr("TOKEN"),
-        Cli::tr("OWNER"), Cli::tr("TTL") } };
+    std::vector<QStringList> rows { { columnTitle(LockColumn::Family, isOnTerminal), Cli::tr("KEY"), Cli::tr("MATCHES"),
+        Cli::tr("TOKEN"), columnTitle(LockColumn::Owner, isOnTerminal), Cli::tr("TTL") } };
     for (const FamilySighting& sighting : overview.preview->sightings)
         rows.push_back({ registry.name(sighting.family), displayText(sighting.key, widestFamilyCell),
             verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
@@ -286,9 +287,10 @@ Result<int> FamiliesCommand::run(Session& session)
         session.write(familiesToJson(*overview) + '\n');
     } else {
         if (m_checkFile.isEmpty() && !m_preview)
-            session.writeReport(QString(familiesText(*overview) + groupsText(*overview)).toUtf8());
+            session.writeReport(
+                QString(familiesText(*overview, session.streams().outIsTerminal) + groupsText(*overview)).toUtf8());
         if (overview->preview)
-            session.writeReport(previewText(*overview).toUtf8());
+            session.writeReport(previewText(*overview, session.streams().outIsTerminal).toUtf8());
     }
     for (const FamilyFileFault& fault : overview->faults + overview->doubts + unmatched(*overview))
         session.complain(faultText(fault, overview->file));

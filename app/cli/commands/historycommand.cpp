@@ -196,10 +196,40 @@ void noteBlindSpots(Session& session, const Coverage& coverage)
         session.note(spot.message);
 }
 
+/// For a terminal: the period, the databases and the blind spots in one note. Something was recorded.
+QString shortCoverageText(const LockHistory& history, const HistoryQuery& query, const Coverage& coverage)
+{
+    const qint64 fromMs = std::min(std::max(history.firstMs, query.sinceMs), history.lastMs);
+    QString text = Cli::tr("recorded from %1 to %2").arg(wallSecondText(fromMs), wallSecondText(history.lastMs));
+
+    QStringList databases;
+    for (const qint32 database : history.databases)
+        databases += QString::number(database);
+    if (!databases.isEmpty())
+        text = Cli::tr("%1, only in database %2").arg(text, databases.join(u", "));
+    return coverage.blindSpots().isEmpty() ? text : Cli::tr("%1; %2").arg(text, coverage.summary());
+}
+
+/// Returns false, and prints nothing, unless the reader wants the short form.
+bool noteShortCoverage(
+    Session& session, const LockHistory& history, const HistoryQuery& query, const Coverage& coverage)
+{
+    if (!session.wantsShortText() || session.invocation().quiet || history.firstMs == 0)
+        return false;
+    const QString text = shortCoverageText(history, query, coverage);
+    session.note(
+        coverage.blindSpots().size() > 1 ? Cli::tr("%1; use --verbose to list all blind spots").arg(text) : text);
+    return true;
+}
+
 /// States what the answer covers. "Nobody" is said only of a time and of locks that were recorded.
 void noteCoverage(
     Session& session, const LockHistory& history, bool hasHolds, const HistoryQuery& query, const Coverage& coverage)
 {
+    // An empty answer needs every qualification.
+    if (hasHolds && noteShortCoverage(session, history, query, coverage))
+        return;
+
     noteBlindSpots(session, coverage);
     if (!history.databases.isEmpty())
         session.note(recordedDatabasesText(history.databases));
@@ -436,7 +466,8 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
         return;
     }
     const bool isCompact = needsCompactTable(TerminalStyle::of(session.streams().out)) && !invocation().verbose;
-    HistoryRow titles { Cli::tr("FROM"), Cli::tr("HELD"), Cli::tr("KEY"), Cli::tr("HOLDER"), Cli::tr("ENDED") };
+    HistoryRow titles { Cli::tr("FROM"), columnTitle(LockColumn::Held, session.streams().outIsTerminal), Cli::tr("KEY"),
+        Cli::tr("HOLDER"), Cli::tr("ENDED") };
     if (!isCompact)
         titles.insert(titles.end(), { Cli::tr("RENEWALS"), Cli::tr("WAITERS") });
     writeTable(session, titles, history.intervals.size(), [&](size_t row) {
@@ -529,8 +560,7 @@ Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& quer
     for (const RecordedIncident& incident : *incidents)
         writeIncidentEntry(session, incident);
     if (incidents->isEmpty())
-        session.note(Cli::tr("no matching incidents were recorded. Exports and recordings from version 0.3.0 or "
-                             "earlier contain none"));
+        session.note(Cli::tr("no matching incidents were recorded. Exports contain none"));
     return {};
 }
 
@@ -650,9 +680,11 @@ Result<int> HistoryCommand::run(Session& session)
     const Coverage coverage = coverageOf(history, query);
     if (m_incidents || m_actions) {
         return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).transform([&] {
-            noteBlindSpots(session, coverage);
-            if (history.firstMs > 0)
-                session.note(coveredText(history, query.sinceMs));
+            if (!noteShortCoverage(session, history, query, coverage)) {
+                noteBlindSpots(session, coverage);
+                if (history.firstMs > 0)
+                    session.note(coveredText(history, query.sinceMs));
+            }
             return session.exitStatus(0);
         });
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/earliertraces.h"
+#include "assessment/card/cardsentences.h"
 #include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -7,6 +8,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/cardblock.h"
 #include "cli/output/locktext.h"
+#include "cli/output/shortcard.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -31,6 +33,8 @@
 #include "reports/lockjson.h"
 
 #include <QDateTime>
+
+#include <algorithm>
 
 namespace lockscope::cli {
 
@@ -65,6 +69,7 @@ struct ShownKey {
     ImpactCard described {};
     QString earlierClients {};
     std::optional<KeyMark> mark {};
+    bool isShort = false; ///< what neither warns nor belongs to the hold is left to --verbose
 };
 
 /// No trace is suggested if one has just covered the lock, or was refused.
@@ -92,8 +97,9 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
     const LockHistory history = lastRecordedHoldsOf(
         recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
 
-    const CardContext context = showContextOf(impact, invocation);
-    ShownKey shown { .described = impactCard(impact, context), .mark = context.mark };
+    CardContext context = showContextOf(impact, invocation);
+    context.isShort = session.wantsShortText();
+    ShownKey shown { .described = impactCard(impact, context), .mark = context.mark, .isShort = context.isShort };
     const RememberedFacts past = rememberedFactsOf(shown.described.sheet, history, recall->problems);
     shown.described.sheet.lastHolds = past.lastHolds;
     shown.earlierClients = rememberedClientsText(past);
@@ -106,11 +112,13 @@ QList<CardLine> recognitionLines(const LockInspection& seen, const ShownKey& sho
     QList<CardLine> lines;
     if (!seen.noLock.isEmpty() || !seen.nodes.isEmpty())
         lines.append({ Cli::tr("State"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock });
-    for (const NodeLook& node : seen.nodes)
-        lines.append({ Cli::tr("Vote"), nodeLookText(node) });
+    if (!shown.isShort || lookedVotes(seen).winning != seen.nodes.size()) {
+        for (const NodeLook& node : seen.nodes)
+            lines.append({ Cli::tr("Vote"), nodeLookText(node) });
+    }
 
     const SharedLock& hold = shown.described.sheet.hold;
-    if (seen.family != FamilyId::None) {
+    if (seen.family != FamilyId::None && !shown.isShort) {
         if (!hold)
             lines.append({ Cli::tr("Library"), QString(FamilyRegistry::instance().name(seen.family)) });
         lines.append({ Cli::tr("Confidence"),
@@ -139,28 +147,36 @@ QString decodedTokenText(const LockInspection& seen)
 }
 
 /// The card names only a single holder, and has no fingerprint.
-QList<CardLine> holderAndTokenLines(const LockInspection& seen)
+QList<CardLine> holderAndTokenLines(const LockInspection& seen, bool isShort)
 {
     QList<CardLine> lines;
     if (seen.holders.size() > 1) {
         const LockRecord record = recordOf(seen);
         for (const LockHolder& holder : seen.holders) {
             lines.append({ cardFactLabel(CardFact::Holder), holderText(holder, holdAgeOf(record, holder, seen.at)) });
-            lines.append({ Cli::tr("Fingerprint"), u'#' + tokenFingerprint(holder.token) });
+            if (!isShort)
+                lines.append({ Cli::tr("Fingerprint"), u'#' + tokenFingerprint(holder.token) });
         }
-    } else if (seen.hasToken) {
+    } else if (seen.hasToken && !isShort) {
         lines.append({ Cli::tr("Fingerprint"), u'#' + tokenFingerprint(seen.token) });
     }
 
-    lines.append({ Cli::tr("Decoded"), decodedTokenText(seen) });
+    if (!isShort)
+        lines.append({ Cli::tr("Decoded"), decodedTokenText(seen) });
     if (seen.freePermits)
         lines.append({ Cli::tr("Free"), QString::number(*seen.freePermits) });
     return lines;
 }
 
 /// What the read has found beside the hold.
-QList<CardLine> surroundingLines(const LockInspection& seen, const FactSheet& sheet)
+QList<CardLine> surroundingLines(const LockInspection& seen, const FactSheet& sheet, bool isShort)
 {
+    QList<CardLine> together;
+    for (const QByteArray& key : seen.together)
+        together.append({ Cli::tr("Together"), displayText(key) });
+    if (isShort)
+        return together;
+
     QList<CardLine> lines;
     // Any read resets the idle time, so a bare number would seem to contradict the card's age.
     if (seen.idleSeconds >= 0) {
@@ -170,8 +186,7 @@ QList<CardLine> surroundingLines(const LockInspection& seen, const FactSheet& sh
     if (seen.fence)
         lines.append({ Cli::tr("Fence"), QString::number(*seen.fence) });
 
-    for (const QByteArray& key : seen.together)
-        lines.append({ Cli::tr("Together"), displayText(key) });
+    lines += together;
     lines.append({ Cli::tr("Multi-lock"), multiLockText(seen) });
     for (const QStringList related = relatedKeyLines(sheet); const QString& text : related)
         lines.append({ factLabel(FactPart::Related), text });
@@ -183,11 +198,19 @@ QList<CardLine> linesBeyondCard(const LockInspection& seen, const ShownKey& show
 {
     const FactSheet& sheet = shown.described.sheet;
     QList<CardLine> lines;
-    lines.append({ Cli::tr("Node"), QStringLiteral("%1 db %2").arg(seen.node, QString::number(seen.database)) });
+    if (!shown.isShort)
+        lines.append({ Cli::tr("Node"), QStringLiteral("%1 db %2").arg(seen.node, QString::number(seen.database)) });
     if (seen.exists)
-        lines += recognitionLines(seen, shown) + holderAndTokenLines(seen) + surroundingLines(seen, sheet);
-    lines.append({ factLabel(FactPart::Clients), shown.earlierClients });
-    lines.append({ factLabel(FactPart::Endings), factText(sheet, FactPart::Endings) });
+        lines += recognitionLines(seen, shown) + holderAndTokenLines(seen, shown.isShort)
+            + surroundingLines(seen, sheet, shown.isShort);
+
+    // The past is all that is known of a free key.
+    const bool showsPast = !shown.isShort || !seen.exists;
+    const auto wasReleased = [](const HoldEndFacts& hold) { return hold.ending == HoldEnd::Released; };
+    if (showsPast)
+        lines.append({ factLabel(FactPart::Clients), shown.earlierClients });
+    if (showsPast || !std::ranges::all_of(sheet.lastHolds, wasReleased))
+        lines.append({ factLabel(FactPart::Endings), factText(sheet, FactPart::Endings) });
 
     lines.removeIf([](const CardLine& line) { return line.text.isEmpty(); });
     return lines;
@@ -201,12 +224,16 @@ void writeShownKey(Session& session, const LockInspection& seen, const ShownKey&
         card.subject = key;
     card.evidence.removeIf([](const CardEvidence& line) { return line.topic == EvidenceTopic::RelatedKeys; });
 
+    const TerminalStyle style = TerminalStyle::of(session.streams().out);
+    if (shown.isShort)
+        return session.writeReport(
+            shortCardText(card, shown.described.sheet, linesBeyondCard(seen, shown), style).toUtf8());
+
     const CardDetail detail = session.invocation().verbose ? CardDetail::Full : CardDetail::Brief;
     QList<CardLine> steps = cardStepLines(card, detail);
     if (detail == CardDetail::Brief && !card.furtherSteps.isEmpty())
         steps.append({ {}, Cli::tr("Use --verbose for further steps.") });
 
-    const TerminalStyle style = TerminalStyle::of(session.streams().out);
     const QString text = paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
         + cardBlockText(cardFactLines(card) + steps, style) + u'\n'
         + cardBlockText(cardEvidenceLines(card, CardDetail::Full) + linesBeyondCard(seen, shown), style);
@@ -265,11 +292,16 @@ Result<int> ShowCommand::writeFreeKey(Session& session, const ReleaseImpact& imp
         !again)
         return fail(again.error());
 
-    const ShownKey shown = shownKeyOf(session, impact);
-    if (invocation().json)
+    ShownKey shown = shownKeyOf(session, impact);
+    if (invocation().json) {
         session.write(freeKeyToJson(shown.described.sheet) + '\n');
-    else
+    } else {
+        const auto exists = [](const LockInspection& seen) { return seen.exists; };
+        const Result<std::optional<qint32>> other = findOtherDatabase(session, impact.seen.database, exists);
+        if (other && *other)
+            noteKeyInOtherDatabase(shown.described.card, impact.seen.database, **other);
         writeShownKey(session, impact.seen, shown);
+    }
 
     if (!invocation().isKeyExact)
         noteNameMatches(session, impact.seen.key);

@@ -35,6 +35,8 @@ Result<std::shared_ptr<const StressReport>> awaitStressRun(
 
     QSet<QString> printed;
     const auto printFailures = [&session, &printed](const QList<LockCheck>& checks) {
+        if (session.wantsShortText())
+            return; // the report follows on the same screen
         for (const QStringList lines = newFailureLines(checks, printed); const QString& line : lines)
             session.note(line);
     };
@@ -85,7 +87,9 @@ Result<int> runStressJob(
         return fail(saved.error());
     session.writeReport(session.invocation().json
             ? stressReportToJson(report, false) + '\n'
-            : stressReportText(report, outputs.expectation, session.invocation().verbose).toUtf8());
+            : withOneVisibleVerdict(stressReportText(report, outputs.expectation, session.invocation().verbose),
+                TerminalStyle::of(session.streams().out))
+                  .toUtf8());
     for (const QString& note : report.notes)
         session.note(note);
     if (report.fileError)

@@ -45,8 +45,11 @@ Result<ProgramReport> awaitProgramTest(Session& session, const ProgramConfig& co
     QSet<QString> printed;
     QString stage;
     QObject::connect(&test, &ProgramTest::progressed, &loop, [&session, &test, &printed, &stage] {
-        for (const QStringList lines = newFailureLines(test.report().checks, printed); const QString& line : lines)
-            session.note(line);
+        // On a terminal, the report follows on the same screen.
+        if (!session.wantsShortText()) {
+            for (const QStringList lines = newFailureLines(test.report().checks, printed); const QString& line : lines)
+                session.note(line);
+        }
 
         // A log shows no status line, and would stay silent for minutes.
         const bool isNewStage = std::exchange(stage, test.report().stage) != test.report().stage;
@@ -87,8 +90,10 @@ Result<int> runProgramJob(Session& session, const ProgramConfig& config, const S
         return fail(report.error());
 
     const Invocation& given = session.invocation();
-    session.writeReport(
-        given.json ? programReportToJson(*report) + '\n' : programReportText(*report, given.verbose).toUtf8());
+    session.writeReport(given.json
+            ? programReportToJson(*report) + '\n'
+            : withOneVisibleVerdict(programReportText(*report, given.verbose), TerminalStyle::of(session.streams().out))
+                  .toUtf8());
     if (const Status saved = saveProgramFiles(*report, outputs); !saved)
         return fail(saved.error());
     return session.exitStatus(programExitCode(*report, outputs.expectation));

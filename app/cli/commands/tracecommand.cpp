@@ -316,7 +316,7 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
             = makeError(report.refusal->kind == ErrorKind::Permission ? ErrorKind::Permission : ErrorKind::NotSupported,
                 report.stopDetail, report.refusal->endpoint);
         error.command = report.refusal->command;
-        session.streams().err->write(errorText(error, name(), invocation().json));
+        session.writeError(error, name());
         return m_failsOnFindings ? session.exitStatus(outcomeOfTrace(report, further).exitCode()) : traceRefusedStatus;
     }
     // The text report has a line for this.

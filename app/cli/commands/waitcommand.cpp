@@ -60,20 +60,14 @@ Status checkOtherDatabases(Session& session)
         return {}; // the wait reports the error
 
     const qint32 waited = session.invocation().deployment.specs.constFirst().database;
-    const Result<ServerFacts> facts = session.await(session.deployment().inspectServer());
-    for (const QList<qint32> databases = facts ? facts->databases.keys() : QList<qint32>();
-         const qint32 database : databases) {
-        if (database == waited)
-            continue;
-        const Result<LockInspection> seen = session.await(session.deployment().inspect({ key, { database, {} } }));
-        if (!seen && isNoAnswer(seen.error()))
-            return fail(seen.error());
-        if (seen && isHeld(*seen))
-            return usage(Cli::tr("%1 is held in database %2, but no database was specified. Add --db %2 to wait for "
-                                 "that lock, or --db %3 to ignore it")
-                             .arg(displayText(key), QString::number(database), QString::number(waited)));
-    }
-    return {};
+    const Result<std::optional<qint32>> other = findOtherDatabase(session, waited, isHeld);
+    if (!other)
+        return fail(other.error());
+    if (!*other)
+        return {};
+    return usage(Cli::tr("%1 is held in database %2, but no database was specified. Add --db %2 to wait for "
+                         "that lock, or --db %3 to ignore it")
+                     .arg(displayText(key), QString::number(**other), QString::number(waited)));
 }
 
 class WaitCommand final : public Command {

@@ -314,7 +314,7 @@ bool Watch::reportRefusedLinks(const WatchStatus& status)
         if (m_saidRefusals.contains(cause))
             continue;
         m_saidRefusals += cause;
-        m_session.streams().err->write(errorText(*node.error, {}, m_session.invocation().json));
+        m_session.writeError(*node.error, {});
     }
     if (std::ranges::all_of(status.nodes, [](const NodeStatus& node) { return !node.isMember || node.isUp(); }))
         m_saidRefusals.clear();

@@ -6,9 +6,8 @@
 
 namespace lockscope::cli {
 
-QString cardBlockText(const QList<CardLine>& lines, const TerminalStyle& style)
+QString cardBlockText(const QList<CardLine>& lines, const TerminalStyle& style, int valueColumn)
 {
-    constexpr int valueColumn = 15;
     QString text;
     for (const CardLine& line : lines) {
         const QString label = line.label.isEmpty() ? QString() : QString(u"  " + line.label);

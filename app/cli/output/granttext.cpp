@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/output/granttext.h"
 
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "cli/output/clitext.h"
 #include "errors/errortext.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace lockscope::cli {
 
@@ -40,7 +47,48 @@ void writeVotes(JsonWriter& writer, const AcquireGrant& grant)
     writer.endObject();
 }
 
+/// `2 h` instead of `2 h 00 m`, as a TTL is typed.
+QString grantedLengthText(Milliseconds ttl)
+{
+    static const QRegularExpression emptyUnit(QStringLiteral(R"( 00\D+$)"));
+    const bool isWhole = ttl.count() % 1000 == 0;
+    return (isWhole ? wholeSecondsText(ttl) : durationText(ttl)).remove(emptyUnit);
+}
+
+/// The time up to which the holder can rely on the lock, rounded down.
+QString grantEndText(const AcquireGrant& grant)
+{
+    const QDateTime end = wallTimeOf(grant.validUntil, SystemClock::instance()).toLocalTime();
+    const QString day = end.date() == QDate::currentDate() ? QString() : QStringLiteral("yyyy-MM-dd ");
+    const bool needsSeconds = grant.ttl < std::chrono::hours(1);
+    return end.toString(QString(day + (needsSeconds ? QStringLiteral("HH:mm:ss") : QStringLiteral("HH:mm"))));
+}
+
 } // namespace
+
+QByteArray acquiredText(const AcquireGrant& grant, int database, const CommandTarget& target)
+{
+    const QString key = displayText(grant.key);
+    const QString until = grantEndText(grant);
+    const QString length = grantedLengthText(grant.ttl);
+    const QString sentence = grant.fence
+        ? Cli::tr("Acquired %1 until %2 (%3), with fence %4. To release it earlier:")
+              .arg(key, until, length, QString::number(*grant.fence))
+        : Cli::tr("Acquired %1 until %2 (%3). To release it earlier:").arg(key, until, length);
+    const QString release = SuggestedCommand("release")
+                                .key(grant.key)
+                                .option("token", displayText(grant.token).toUtf8())
+                                .database(database)
+                                .inScope()
+                                .text(target);
+    return QString(sentence + u"\n  " + release + u'\n').toUtf8();
+}
+
+QByteArray missingVotesText(const AcquireGrant& grant)
+{
+    const auto hasGranted = [](const NodeAnswer& node) { return node.vote == NodeVote::Yes; };
+    return std::ranges::all_of(grant.nodes, hasGranted) ? QByteArray() : votesText(grant);
+}
 
 QByteArray grantText(const AcquireGrant& grant, bool json)
 {

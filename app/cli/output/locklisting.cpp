@@ -35,11 +35,11 @@ std::vector<LockColumn> defaultColumns(const WatchStatus& status)
     return columns;
 }
 
-TextTable::Row titleRow(const std::vector<LockColumn>& columns)
+TextTable::Row titleRow(const std::vector<LockColumn>& columns, const TerminalStyle& style)
 {
     TextTable::Row titles;
     for (const LockColumn column : columns)
-        titles.push_back(columnTitle(column));
+        titles.push_back(columnTitle(column, style.isTerminal));
     return titles;
 }
 
@@ -119,7 +119,7 @@ void LockListing::writeTable(const std::vector<LockColumn>& chosen) const
 {
     const std::vector<LockColumn> columns = chosen.empty() ? defaultColumns(m_snapshot.status) : chosen;
     TextTable locks = table(columns, chosen.empty());
-    locks.add(titleRow(columns), Tone::Heading);
+    locks.add(titleRow(columns, m_style), Tone::Heading);
     for (const LockRecord& lock : m_snapshot.locks) {
         if (!isPossible(lock))
             locks.add(row(lock, columns), toneOfLock(lock));
@@ -140,7 +140,7 @@ void LockListing::writeTabbed(const std::vector<LockColumn>& columns, bool withT
             m_write(std::exchange(text, {}).toUtf8());
     };
     if (withTitles)
-        line([](LockColumn column) -> QString { return columnTitle(column); });
+        line([](LockColumn column) -> QString { return columnTitle(column, false); });
     for (const LockRecord& lock : m_snapshot.locks)
         line([&](LockColumn column) -> QString {
             // These lines have no second table for possible locks.
@@ -168,7 +168,7 @@ void LockListing::writePossible() const
         return;
     std::ranges::sort(rows);
     const bool hasReasonColumn = m_style.width == 0;
-    TextTable::Row titles = titleRow(columns);
+    TextTable::Row titles = titleRow(columns, m_style);
     if (hasReasonColumn) {
         titles.push_back(Cli::tr("WHY IT MAY BE NONE"));
         columns.push_back(LockColumn::Owner);
@@ -190,7 +190,7 @@ void LockListing::writeSuspects(bool withTitles) const
         LockColumn::Token, LockColumn::Held, LockColumn::Rhythm };
     TextTable suspects = table(columns, true);
     if (withTitles && !m_snapshot.locks.empty())
-        suspects.add(titleRow(columns), Tone::Heading);
+        suspects.add(titleRow(columns, m_style), Tone::Heading);
 
     LockCellStyle cellStyle = textCellStyle();
     if (m_style.width == 0)

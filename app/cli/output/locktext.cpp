@@ -23,7 +23,11 @@ constexpr int longestTokenText = 44;
 
 } // namespace
 
-QString columnTitle(LockColumn column) { return Cli::tr(lockColumnSpec(column).header); }
+QString columnTitle(LockColumn column, bool isOnTerminal)
+{
+    const LockColumnSpec& spec = lockColumnSpec(column);
+    return Cli::tr(isOnTerminal && spec.terminalHeader ? spec.terminalHeader : spec.header);
+}
 
 LockCellStyle textCellStyle()
 {

@@ -13,7 +13,8 @@ namespace lockscope::cli {
 
 // Locks as text for people: the columns of LockColumn, everything foreign escaped.
 
-[[nodiscard]] QString columnTitle(LockColumn column);
+/// A terminal gets the window's names, and a pipe those that scripts rely on.
+[[nodiscard]] QString columnTitle(LockColumn column, bool isOnTerminal);
 [[nodiscard]] LockCellStyle textCellStyle();
 [[nodiscard]] QString columnText(
     const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now);

@@ -225,7 +225,7 @@ void addPlannedRow(
 QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style, bool withTitles)
 {
     const TextTable::Row titles { QStringLiteral("#"), Cli::tr("KEY"), Cli::tr("VERDICT"), Cli::tr("HOLDER"),
-        Cli::tr("WAITERS"), Cli::tr("HELD"), Cli::tr("TTL") };
+        Cli::tr("WAITERS"), columnTitle(LockColumn::Held, style.isTerminal), Cli::tr("TTL") };
     QByteArray rows;
     TextTable table(std::vector<TextTable::Column>(titles.size()), [&rows](const QByteArray& piece) { rows += piece; });
     table.foldTo(style, { 3 }); // the holder

@@ -78,12 +78,8 @@ QString previewHeading(const ReleaseReview& review)
 /// Empty for a lock without a problem.
 QString previewedProblem(const ReleaseCandidate& candidate, const LockCard& card)
 {
-    const Assessment verdict = verdictOfCandidate(candidate);
-    if (verdict.problem == ProblemKind::Deadlock && verdict.finding) {
-        const QList<DeadlockStep>& cycle = verdict.finding->cycle;
-        if (const auto step = std::ranges::find(cycle, candidate.seen.key, &DeadlockStep::holds); step != cycle.end())
-            return Cli::tr("%1 with %2").arg(card.verdict, displayText(step->waitsFor));
-    }
+    if (const std::optional<QByteArray> partner = deadlockPartnerOf(verdictOfCandidate(candidate), candidate.seen.key))
+        return Cli::tr("%1 with %2").arg(card.verdict, displayText(*partner));
     return card.tone == CardTone::Plain ? QString() : cardVerdictText(card);
 }
 

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/output/clitext.h"
+#include "cli/output/linebreaks.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stressprogramtext.h"
 #include "lab/report/stresstoken.h"
@@ -219,6 +220,18 @@ QString programReportText(const ProgramReport& report, bool isVerbose)
         text += u'\n' + Cli::tr("Checks: %1").arg(checkCountsText(report.checks)) + u'\n'
             + lockChecksText(report.checks, isVerbose);
     return withClosingVerdict(text);
+}
+
+QString withOneVisibleVerdict(const QString& report, const TerminalStyle& style)
+{
+    constexpr int rowsForNotesAndPrompt = 4;
+    const QString closing = u"\n\n" + report.section(u'\n', 0, 0) + u'\n';
+    if (!report.endsWith(closing))
+        return report;
+
+    const QString once = report.chopped(closing.size() - 1);
+    const bool fits = withSafeBreaks(once, style.width).count(u'\n') + rowsForNotesAndPrompt <= style.height;
+    return fits ? once : report;
 }
 
 QString stressProgressText(const StressProgress& progress)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/output/terminalstyle.h"
 #include "lab/model/stressprogram.h"
 #include "lab/report/stressoutcome.h"
 
@@ -20,5 +21,7 @@ namespace lockscope::cli {
 [[nodiscard]] QStringList newFailureLines(const QList<LockCheck>& checks, QSet<QString>& printed);
 /// The status line during a run, without a line end.
 [[nodiscard]] QString stressProgressText(const StressProgress& progress);
+/// One of the reports above without its closing verdict, if the terminal will still show the first line.
+[[nodiscard]] QString withOneVisibleVerdict(const QString& report, const TerminalStyle& style);
 
 } // namespace lockscope::cli

@@ -16,7 +16,7 @@ TerminalStyle TerminalStyle::of(const QIODevice* stream)
         return {};
     const bool isDumb = qgetenv("TERM") == "dumb";
     return { size.ws_col, !isDumb && qEnvironmentVariableIsEmpty("NO_COLOR"),
-        !isDumb && ::tcgetpgrp(file->handle()) == ::getpgrp(), size.ws_row };
+        !isDumb && ::tcgetpgrp(file->handle()) == ::getpgrp(), size.ws_row, true };
 }
 
 QString TerminalStyle::painted(const QString& text, Tone tone) const

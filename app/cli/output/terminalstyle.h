@@ -14,6 +14,7 @@ struct TerminalStyle {
     bool hasColor = false; ///< false with `NO_COLOR` or `TERM=dumb`
     bool canRewriteLine = false; ///< false with `TERM=dumb`, and for a background job
     int height = 0; ///< in rows; 0: as for `width`
+    bool isTerminal = false; ///< also if its size is unknown or ignored
 
     [[nodiscard]] static TerminalStyle of(const QIODevice* stream);
     /// The text between the escape sequences of its tone, if the terminal has color.

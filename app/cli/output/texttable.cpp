@@ -123,8 +123,9 @@ void TextTable::flush()
 
         const bool isOnlyLastFolded
             = widths.back() < 0 && std::ranges::count_if(widths, [](int width) { return width < 0; }) == 1;
-        const bool keepsLast
-            = m_keepsShortLastCells && isOnlyLastFolded && cellWidth(line) + cellWidth(row.back()) <= m_style.width;
+        // A cell must not stand in a column that has lost its title.
+        const bool keepsLast = m_keepsShortLastCells && isOnlyLastFolded
+            && cellWidth(line) + std::max(cellWidth(row.back()), cellWidth(m_titles.back())) <= m_style.width;
         if (keepsLast)
             line += row.back();
 

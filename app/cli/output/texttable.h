@@ -34,7 +34,7 @@ public:
     /// Instead of fitTo(), if nothing may be cut: columns that do not fit move below their row, first those of `order`,
     /// and then from the right. Call it before the first row, which must have the titles.
     void foldTo(const TerminalStyle& style, const std::vector<size_t>& order = {});
-    /// With foldTo(): a folded last column stays in each row that has room for it.
+    /// With foldTo(): a folded last column stays in each row that has room for it, if its title does.
     void keepShortLastCells() { m_keepsShortLastCells = true; }
     /// `details`: paragraphs that are indented below the row.
     void add(Row row, Tone tone = Tone::Plain, QStringList details = {});

@@ -53,9 +53,8 @@ int LockedChild::run(const QStringList& command)
         loop.exec();
     m_lease.stop();
     if (!started)
-        m_session.streams().err->write(
-            errorText(makeError(ErrorKind::Usage, command.first() + QStringLiteral(": ") + m_process.errorText()), {},
-                m_session.invocation().json));
+        m_session.writeError(
+            makeError(ErrorKind::Usage, command.first() + QStringLiteral(": ") + m_process.errorText()), {});
     release();
     if (m_lost)
         return 1;
@@ -81,7 +80,7 @@ void LockedChild::lose(const Error& error)
     } else if (m_lease.isExtending() && error.kind == ErrorKind::Expired) {
         lost.detail += QStringLiteral("; ") + Cli::tr("the server did not reply to the last renewal in time");
     }
-    m_session.streams().err->write(errorText(lost, m_session.invocation().command, m_session.invocation().json));
+    m_session.writeError(lost, m_session.invocation().command);
     m_process.end(killGrace);
 }
 
@@ -146,7 +145,7 @@ void LockedChild::release()
 
     const Error& error = released.error();
     if (!m_lost)
-        m_session.streams().err->write(errorText(error, m_session.invocation().command, m_session.invocation().json));
+        m_session.writeError(error, m_session.invocation().command);
     else if (const QString note = leftoverNoteOf(error); mayBeRenewed && !note.isEmpty())
         m_session.complain(note);
     m_lost = m_lost || error.kind == ErrorKind::NotHeld || error.kind == ErrorKind::Expired;

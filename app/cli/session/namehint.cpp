@@ -42,4 +42,22 @@ void noteIfKeyIsMissing(Session& session, Milliseconds limit)
         noteNameMatches(session, seen->key, limit);
 }
 
+Result<std::optional<qint32>> findOtherDatabase(
+    Session& session, qint32 searched, const std::function<bool(const LockInspection&)>& accepts)
+{
+    const QByteArray key = session.invocation().key();
+    const Result<ServerFacts> facts = session.await(session.deployment().inspectServer());
+    for (const QList<qint32> databases = facts ? facts->databases.keys() : QList<qint32>();
+         const qint32 database : databases) {
+        if (database == searched)
+            continue;
+        const Result<LockInspection> seen = session.await(session.deployment().inspect({ key, { database, {} } }));
+        if (!seen && isNoAnswer(seen.error()))
+            return fail(seen.error());
+        if (seen && accepts(*seen))
+            return std::optional(database);
+    }
+    return std::optional<qint32>();
+}
+
 } // namespace lockscope::cli

@@ -341,13 +341,18 @@ void Session::noteCoverage(const Coverage& coverage)
     print(Cli::tr("%1; use --verbose to list all blind spots").arg(coverage.summary()), !coverage.isComplete());
 }
 
+void Session::writeError(const Error& error, const QString& command)
+{
+    m_streams.err->write(forTerminal(errorText(error, command, m_invocation.json), m_streams.err));
+}
+
 int Session::report(const Error& error)
 {
     showStatus({});
     if (error.kind == ErrorKind::Cancelled && interrupted())
         return exitStatus(0);
     const Error explained = withSavedProduction(withReadOnlySource(error, m_invocation), m_invocation);
-    m_streams.err->write(errorText(explained, m_invocation.command, m_invocation.json));
+    writeError(explained, m_invocation.command);
     return exitStatus(lockscope::exitStatus(error.kind));
 }
 

@@ -97,6 +97,11 @@ public:
     void complain(const QString& text);
     /// False for --quiet in a pipe.
     [[nodiscard]] bool showsTableHeader() const { return m_streams.outIsTerminal || !m_invocation.quiet; }
+    /// Whether the output is text for a terminal, without --verbose.
+    [[nodiscard]] bool wantsShortText() const
+    {
+        return m_streams.outIsTerminal && !m_invocation.json && !m_invocation.verbose;
+    }
     /// A remark on standard error, unless --quiet.
     void note(const QString& text);
     /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides
@@ -105,6 +110,8 @@ public:
     /// Replaces the status lines on standard error, if that is a terminal and --quiet is not given; see statusarea.h.
     /// Empty text erases the lines, and so does any other output.
     void showStatus(const QString& text);
+    /// Prints errorText() on standard error; a terminal breaks it between words. `command` may be empty.
+    void writeError(const Error& error, const QString& command);
     /// Prints the error, as text or JSON, and returns its exit status. An interruption has only a status.
     [[nodiscard]] int report(const Error& error);
     /// Why standard output could not be written, if that is an error.

@@ -93,12 +93,6 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
     return lockCell(lock, column, style, now, status.nodeName(lock.node));
 }
 
-QString boardColumnTitle(LockColumn column)
-{
-    const char* header = lockColumnSpec(column).terminalHeader;
-    return header ? Cli::tr(header) : columnTitle(column);
-}
-
 QString endingText(const LockEnding* ending) { return ending ? lockEndText(*ending) : lockEndText(LockEnd::Unknown); }
 
 } // namespace lockscope::cli

@@ -24,8 +24,6 @@ inline constexpr int boardColumnGap = 2;
 /// As everywhere on the command line, but for what a board wants calm: whole seconds, so that a slow link has little to
 /// carry; and its holder is told by the token where nothing else tells it.
 [[nodiscard]] QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& status, SteadyTime now);
-/// The title of a column on the board, which uses the window's terms. Plain text output keeps its own headers.
-[[nodiscard]] QString boardColumnTitle(LockColumn column);
 /// What stands in the place of the state where the lock has ended.
 [[nodiscard]] QString endingText(const LockEnding* ending);
 /// As many of the keys as fit, blanks between; the last two are always there.

@@ -411,7 +411,7 @@ void LockBoard::openSort()
 {
     QStringList titles;
     for (int i = 0; i < lockColumnCount; ++i)
-        titles += boardColumnTitle(LockColumn(i));
+        titles += columnTitle(LockColumn(i), true);
     m_menuKind = MenuKind::Sort;
     m_menu.emplace(Cli::tr("Sort by (select the same column again to reverse)"), titles, int(m_sort.column));
 }
@@ -555,7 +555,7 @@ void LockBoard::drawTable()
         const bool isSorted = column.column == m_sort.column;
         const QString arrow = m_sort.order == Qt::AscendingOrder ? QStringLiteral("\u2191") : QStringLiteral("\u2193");
         const QString title
-            = isSorted ? QString(boardColumnTitle(column.column) + arrow) : boardColumnTitle(column.column);
+            = isSorted ? QString(columnTitle(column.column, true) + arrow) : columnTitle(column.column, true);
         const int width = column.width + (isSorted ? 1 : 0);
         m_terminal.write(topLines() - 1, left, width, fitted(title, width, column.isRightAligned),
             isSorted ? TextStyle::Marked : TextStyle::Bar);

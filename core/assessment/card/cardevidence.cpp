@@ -110,7 +110,7 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
 
     // The deadline is a part of the token.
     if (context.disclosure == Disclosure::Tokens)
-        lines += { CardWords::tr("Deadline"), storedDeadlineText(lock) };
+        lines += { CardWords::tr("Deadline"), storedDeadlineText(lock), context.isShort };
     if (verdict.renewalInterval.count() > 0) {
         const bool areMissing = verdict.haveRenewalsStopped || verdict.haveRenewalsPaused;
         const QString every = areMissing ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");

@@ -111,6 +111,7 @@ struct CardContext {
     int batchSize = 10; ///< the most locks that one suggested command releases
     bool isOwn = false; ///< the operator holds the lock
     bool isSingleRead = false; ///< no watch has observed the lock
+    bool isShort = false; ///< of one lock: words replace marks, and the reader sees only the decisive evidence
     SuppliedFacts supplied {}; ///< about the only lock, or about the first key of a problem or lead
     bool isForWindow = false; ///< the window has one label for leads and remarks; the CLI's labels are stable
 

@@ -2,6 +2,7 @@
 #include "assessment/card/cardsentences.h"
 
 #include "assessment/card/cardwords.h"
+#include "locks/evidence/tracereport.h"
 
 #include <algorithm>
 
@@ -15,6 +16,21 @@ QString cardVerdictText(const LockCard& card)
 QString cardProblemText(const LockCard& card)
 {
     return card.tone == CardTone::Warning || card.tone == CardTone::Critical ? cardVerdictText(card) : card.reason;
+}
+
+std::optional<QByteArray> deadlockPartnerOf(const Assessment& verdict, const QByteArray& key)
+{
+    if (verdict.problem != ProblemKind::Deadlock || !verdict.finding)
+        return {};
+    const QList<DeadlockStep>& cycle = verdict.finding->cycle;
+    const auto step = std::ranges::find(cycle, key, &DeadlockStep::holds);
+    return step == cycle.end() ? std::nullopt : std::optional(step->waitsFor);
+}
+
+void noteKeyInOtherDatabase(LockCard& card, qint32 missingIn, qint32 existsIn)
+{
+    card.verdict = CardWords::tr("Not in database %1").arg(missingIn);
+    card.reason = CardWords::tr("the key exists in database %1").arg(existsIn);
 }
 
 QString cardWaitersText(const LockCard& card)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/assessment.h"
 #include "assessment/card/lockcard.h"
 
 // Parts of a card as running text, for alerts and for output with fixed labels. Pure functions, for any thread.
@@ -19,5 +20,9 @@ namespace lockscope {
 [[nodiscard]] QString evidenceSentence(const CardEvidence& evidence);
 /// `Held for: 34 s.`
 [[nodiscard]] QString labeledSentence(const QString& label, const QString& text);
+/// The key for which the holder of `key` waits; no value unless `verdict` is a deadlock that includes `key`.
+[[nodiscard]] std::optional<QByteArray> deadlockPartnerOf(const Assessment& verdict, const QByteArray& key);
+/// Replaces the verdict `Free`, which would mislead an operator who has asked the wrong database.
+void noteKeyInOtherDatabase(LockCard& card, qint32 missingIn, qint32 existsIn);
 
 } // namespace lockscope

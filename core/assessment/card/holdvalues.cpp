@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 namespace lockscope {
 
@@ -111,14 +112,16 @@ QString connectionNote(const JudgedHold& hold, const SuppliedFacts& supplied)
     return isProbable ? CardWords::tr("probably connected") : CardWords::tr("connected");
 }
 
-void addHolderStatus(CardValue& value, const JudgedHold& hold, const SuppliedFacts& supplied)
+void addHolderStatus(CardValue& value, const JudgedHold& hold, const CardContext& context)
 {
     const Assessment& verdict = hold.verdict;
+    const SuppliedFacts& supplied = context.supplied;
     if (hold.lock->state == LockState::Stale)
         return;
 
     if (verdict.liveness == Liveness::Alive) {
-        value.note = joinedCardNotes({ CardWords::tr("alive"), signOfLifeNote(hold) });
+        const QString sign = signOfLifeNote(hold);
+        value.note = context.isShort && !sign.isEmpty() ? sign : joinedCardNotes({ CardWords::tr("alive"), sign });
     } else if (jobStateOf(*hold.lock) == JobState::Missing) {
         value.note = CardWords::tr("its job is not queued, scheduled, retrying or running");
         value.noteTone = CardTone::Critical;
@@ -200,6 +203,19 @@ CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
         .rowText = common.isLastUse ? holdAgeText(common, wholeSecondsText) : QString() };
 }
 
+CardValue ageValueInWords(const HoldAge& age)
+{
+    if (!age.isKnown())
+        return unknownCardValue();
+    if (age.isLastUse)
+        return { holdAgeText(age), certaintyOfAge(age) };
+
+    const DurationFormat format = age.length < std::chrono::seconds(1) ? durationText : wholeSecondsText;
+    const bool isOpenEstimate = !age.isProven && age.bound == HeldBound::AtLeast;
+    return { isOpenEstimate ? CardWords::tr("about %1 or longer").arg(format(age.length)) : holdAgeInWords(age, format),
+        certaintyOfAge(age) };
+}
+
 /// After a renewal, the TTL dates only that renewal.
 QString estimatedAgeNote(const Assessment& verdict)
 {
@@ -273,6 +289,10 @@ CardValue ttlOfOneHold(const LockRecord& lock, const CardContext& context)
     } else if (evidence.isLeaseFromHolder) {
         value.note = grantedTtlNote(value.text, evidence.lease, true);
     }
+
+    const bool hasGrantedTtl = !value.note.isEmpty() && value.noteTone == CardTone::Muted;
+    if (context.isShort && hasGrantedTtl)
+        value.text += u' ' + std::exchange(value.note, {});
     return value;
 }
 
@@ -317,7 +337,7 @@ CardValue holderValue(std::span<const JudgedHold> holds, const CardContext& cont
     };
     // The sign of one reader or permit says nothing about the others.
     if (holderCountOf(*first.lock) <= 1 && std::ranges::all_of(holds, isLikeFirst))
-        addHolderStatus(value, first, context.supplied);
+        addHolderStatus(value, first, context);
     value.observedAgo = unconfirmedFor(*first.lock, context.now);
     return value;
 }
@@ -349,14 +369,17 @@ CardValue waitersValue(const HoldFacts& counted)
 CardValue heldForValue(std::span<const JudgedHold> holds, const CardContext& context)
 {
     const JudgedHold& first = holds.front();
-    CardValue value = commonAgeValue(holds, context.now);
+    CardValue value
+        = context.isShort ? ageValueInWords(shownAgeOf(*first.lock, context.now)) : commonAgeValue(holds, context.now);
+    // A presumed age also has a warning.
+    const QString presumed = context.isShort ? QString() : presumedAgeNote(first, context.now);
 
     const QByteArray group = groupPatternOf(first.lock->key);
     const bool isOneGroup
         = groupPatternOf(holds.back().lock->key) == group && groupPatternOf(holds[holds.size() / 2].lock->key) == group;
     if (isOneGroup)
-        value.note = joinedCardNotes({ presumedAgeNote(first, context.now), estimatedAgeNote(first.verdict),
-            usualHoldNote(*first.lock, context.report) });
+        value.note = joinedCardNotes(
+            { presumed, estimatedAgeNote(first.verdict), usualHoldNote(*first.lock, context.report) });
     return value;
 }
 

@@ -7,6 +7,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardrow.h"
+#include "assessment/card/cardsentences.h"
 #include "assessment/card/cardwords.h"
 #include "assessment/card/groupsubject.h"
 #include "assessment/card/lockverdict.h"
@@ -254,9 +255,30 @@ void addFindingsOfHold(LockCard& card, const JudgedHold& hold, const CardContext
 
     qsizetype position = 0;
     for (const TraceFinding& finding : evidenceIn(*hold.lock).findings) {
-        const bool isDecisive = &finding == hold.verdict.finding;
+        // The verdict has judged the findings about the current hold, but it names only one problem.
+        const bool isFurtherProblem
+            = finding.kind <= TraceFinding::Kind::MissedWakeup && finding.severity != TraceSeverity::Info;
+        const bool isDecisive = &finding == hold.verdict.finding || (context.isShort && isFurtherProblem);
         card.evidence.insert(position++, sentenceEvidence(findingText(finding, context.now), isDecisive));
     }
+}
+
+/// With the other key in the verdict, the facts describe the whole of a cycle of two locks.
+void shortenDeadlock(LockCard& card, const JudgedHold& hold, SteadyTime now)
+{
+    const std::optional<QByteArray> partner = deadlockPartnerOf(hold.verdict, hold.lock->key);
+    if (!partner || *partner == hold.lock->key)
+        return;
+
+    card.verdict = CardWords::tr("%1 with %2").arg(card.verdict, displayText(*partner, widestCardKey));
+    card.reason.clear();
+    if (hold.verdict.finding->cycle.size() == 2)
+        card.evidence.removeOne(sentenceEvidence(findingText(*hold.verdict.finding, now), true));
+
+    // The step of a cycle that is only probable says how to confirm it.
+    const bool hasRelease = card.next.action == StepAction::ForceRelease && !card.next.command.isEmpty();
+    if (hasRelease && hold.verdict.certainty == TraceCertainty::Observed)
+        card.next.text = CardWords::tr("Restart one client, or run:");
 }
 
 /// One client can wait for several of the locks, so the largest count is a lower bound.
@@ -360,8 +382,11 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         withholdReleaseOfUnprovenAge(card, hold, context);
 
         // The list learns of a problem that has arisen just because time has passed only at its next review.
-        if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted)
+        if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted) {
             setProblemVerdict(card, problem);
+            if (context.isShort)
+                shortenDeadlock(card, hold, context.now);
+        }
     } else {
         card.next = stepWithoutProblem(hold, context);
     }

@@ -26,7 +26,7 @@ QList<AuxiliaryKey> LockFamily::auxiliaryKeys(const QByteArray& /*key*/) const {
 WaiterSource LockFamily::waiters(const QByteArray& /*key*/) const
 {
     return { WaiterSource::Kind::None, {},
-        QT_TRANSLATE_NOOP("lockscope::Waiters", "this type of lock has no waiter queue") };
+        QT_TRANSLATE_NOOP("lockscope::Waiters", "only a trace can find the waiters of this lock") };
 }
 
 bool LockFamily::spansKeys(QByteArrayView /*token*/) const { return false; }

@@ -2,6 +2,7 @@
 #include "reports/diagnosis/livereport.h"
 
 #include "assessment/advice/faultyholds.h"
+#include "assessment/card/cardsentences.h"
 #include "assessment/holdage.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/thresholds.h"
@@ -157,6 +158,20 @@ SharedLock liveHoldOf(const FactSubject& subject, const LockMirror& locks)
     return found;
 }
 
+LockCard liveKeyCardOf(const FactSheet& sheet, const CardContext& context, const QueryAnswer* answer)
+{
+    LockCard card = sheetCard(sheet, context);
+    if (!answer || sheet.hold || !sheet.stored || sheet.stored->exists())
+        return card;
+
+    const auto elsewhere = std::ranges::find_if(answer->matches, [&sheet](const LockMatch& match) {
+        return match.key == sheet.key && match.database != sheet.database && (match.exists || match.isHeld);
+    });
+    if (elsewhere != answer->matches.end())
+        noteKeyInOtherDatabase(card, sheet.database, elsewhere->database);
+    return card;
+}
+
 LockCard liveCardOf(const LiveEntry& entry, const LiveSources& sources, bool needsFacts)
 {
     CardContext context;
@@ -173,7 +188,7 @@ LockCard liveCardOf(const LiveEntry& entry, const LiveSources& sources, bool nee
         const FactSheet sheet
             = factSheetsOf({ subject }, sources.report, sources.period.trace(), sources.journal).value(0);
         if (isKeyAlone)
-            return sheetCard(sheet, context);
+            return liveKeyCardOf(sheet, context, sources.answer);
         context.supplied = suppliedFactsOf(sheet, context.disclosure);
     }
 

@@ -140,14 +140,8 @@ bool showsEarlierHolder(const HoldExcerpt& excerpt)
 
 QString alreadyHeldText(const HoldExcerpt& excerpt)
 {
-    if (!excerpt.possibleAcquirers)
+    if (!excerpt.possibleAcquirers || *excerpt.possibleAcquirers > 0)
         return HoldStepWords::tr("already held");
-    if (*excerpt.possibleAcquirers > 0) {
-        const auto count = *excerpt.possibleAcquirers + excerpt.askingAcquirers;
-        return count == 1
-            ? HoldStepWords::tr("already held; one open connection is old enough to have acquired it")
-            : HoldStepWords::tr("already held; %1 open connections are old enough to have acquired it").arg(count);
-    }
     return excerpt.askingAcquirers == 0
         ? HoldStepWords::tr("already held; no open connection can have acquired it")
         : HoldStepWords::tr("already held; apart from its waiters, no open connection can have acquired it");
