@@ -30,6 +30,7 @@ lockscope_quick_set(tst_clialerts EXCEPT killedWorkerIsOneNoticeThatOutlivesARes
     aCustomAlertIsNoProblem shippedRulesFire)
 lockscope_quick_set(tst_clialerttrace EXCEPT theAlertNamesHolderAndWaiters aRefusedTraceDoesNotLoseTheAlert
     anotherProcessFindsTheDeadlock)
+lockscope_quick_set(tst_clipipes EXCEPT showNamesTheOtherKeyOfADeadlock stressShowsItsVerdictOnce)
 lockscope_quick_set(tst_clianswers EXCEPT noViewErasesAVerdict aBlockingKeyIsALockInEveryView aScanKeepsTheAgeOfAPossibleLock
     noExportHasTheFingerprintOfASecret)
 lockscope_quick_set(tst_cliaudit EXCEPT filtersNarrow anExportOfAnyLengthTakesLittleMemory productionNeedsArming:...)

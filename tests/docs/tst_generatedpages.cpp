@@ -7,6 +7,7 @@
 #include "reports/diagnosisreport.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/pseudoterminal.h"
 #include "support/replay/replay.h"
 #include "support/testfiles.h"
 
@@ -52,6 +53,22 @@ QString exampleDiagnosis(const QString& name, const QString& command, const QStr
         incident.answer = std::make_shared<const QueryAnswer>(*answer);
     incident.facts = observer.facts(incident.diagnosis);
     return incidentToText(incident, false, exampleWidth, TextReader::Person);
+}
+
+/// Standard output on a wide terminal without color.
+CliResult runOnExampleTerminal(const CliFixture& cli, const QStringList& arguments)
+{
+    QProcessEnvironment environment = cli.environment();
+    environment.insert(u"TERM"_s, u"dumb"_s);
+    PseudoTerminal terminal(200, 50);
+    const QStringList shell { u"-c"_s, uR"("$0" "$@" 2>/dev/null; s=$?; echo "[end]"; exit $s)"_s, cliPath() };
+    const auto process = terminal.start(u"/bin/sh"_s, shell + arguments, environment);
+    if (!terminal.waitFor("[end]"))
+        return {};
+
+    CliResult result = CliFixture::finish(*process);
+    result.out = QString::fromUtf8(terminal.output()).remove(u'\r').section(u"[end]"_s, 0, 0).toUtf8();
+    return result;
 }
 
 /// Output without what differs between two runs against a real server.
@@ -243,7 +260,10 @@ QString GeneratedPagesTest::sandboxOutput(QString command, const QString& shown)
             m_sandboxUri = QString::fromUtf8(m_sandbox->readLine()).trimmed();
         m_cli->setEnvironment(u"LOCKSCOPE_URI"_s, m_sandboxUri);
     }
-    const CliResult result = m_cli->run(QProcess::splitCommand(command.replace(u'\'', u'"')).sliced(1));
+    const QStringList arguments = QProcess::splitCommand(command.replace(u'\'', u'"')).sliced(1);
+    // The reader of the manual sees the terminal's headers.
+    const CliResult result
+        = arguments.first() == u"list" ? runOnExampleTerminal(*m_cli, arguments) : m_cli->run(arguments);
     const QString text = QString::fromUtf8(result.status == 0 ? result.out : result.err)
                              .replace(m_sandboxUri, QLatin1StringView(exampleSandboxUri));
     return withoutChance(text) == withoutChance(shown) ? shown : text;

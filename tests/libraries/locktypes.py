@@ -69,7 +69,7 @@ LOCK_TYPES = [
     replace(SPRING, name='pubsub', subscribes=True, killed='lead'),
     SHEDLOCK,
     replace(SHEDLOCK, name='shedlock-safe'),
-    LockType('redsync', 'redsync', 'redsync', worker='go', no_waiters='no waiter queue'),
+    LockType('redsync', 'redsync', 'redsync', worker='go', no_waiters='only a trace'),
     LockType('rueidislock', 'rueidislock', 'rueidislock', (f'rueidislock:0:{NAME}',), worker='go', renews=True,
              no_waiters='client-side caching', no_undo='requires a majority', killed='lead'),
     LockType('bullmq', 'job', 'bullmq', (f'bull:{NAME}:run:lock',), worker='node', renews=True,

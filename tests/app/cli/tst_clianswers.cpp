@@ -447,7 +447,7 @@ void CliAnswersTest::everyReportFitsTheTerminal()
     }
     QVERIFY(answerOnTerminal(cli, u"audit --verbose"_s).contains(u"REASON practice"));
     QVERIFY(answerOnTerminal(cli, u"audit"_s).contains(QRegularExpression(u"lock:orders:3 +released +practice\n"_s)));
-    QVERIFY(answerOnTerminal(cli, history).contains(QRegularExpression(u"FROM +HELD +KEY +HOLDER +ENDED\n"_s)));
+    QVERIFY(answerOnTerminal(cli, history).contains(QRegularExpression(u"FROM +HELD FOR +KEY +HOLDER +ENDED\n"_s)));
     QVERIFY(answerOf(cli, history).out.contains("RENEWALS"));
     QCOMPARE(answerOf(cli, u"audit"_s).out.count('\n'), 2);
 }

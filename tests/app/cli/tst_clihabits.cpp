@@ -403,11 +403,11 @@ void CliHabitsTest::problemsComeFirstInColor()
     QVERIFY(listOnTerminal(QStringLiteral("list -o wide"), 60).contains(QLatin1StringView(token)));
     m_cli->ask({ "SET", "lock:" + QByteArray(60, 'x'), token });
     const QString narrow = listOnTerminal(QStringLiteral("list"), 80);
-    QVERIFY2(narrow.contains(u"TOKEN") && !narrow.contains(u"OWNER"), qPrintable(narrow));
+    QVERIFY2(narrow.contains(u"TOKEN") && !narrow.contains(u"HOLDER"), qPrintable(narrow));
 
     m_cli->ask({ "SET", "lock:y", "worker-7:4242", "EX", "600" });
     const QString withOwner = listOnTerminal(QStringLiteral("list"), 80);
-    QVERIFY2(withOwner.contains(u"TOKEN") && !withOwner.contains(u"OWNER"), qPrintable(withOwner));
+    QVERIFY2(withOwner.contains(u"TOKEN") && !withOwner.contains(u"HOLDER"), qPrintable(withOwner));
 }
 
 void CliHabitsTest::pipedListIsPlain()

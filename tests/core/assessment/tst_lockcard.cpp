@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/holdvalues.h"
 #include "assessment/card/lockcard.h"
+#include "assessment/nextsteps.h"
 #include "families/declared/familyfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/cautiontext.h"
@@ -86,6 +87,8 @@ private Q_SLOTS:
     void aCounterInUseQualifiesTheRecommendation();
     void aPresumedHoldIsExplainedOnce();
     void aNoteNamesItsPeriod();
+    void aShortCardUsesWords();
+    void aRemarkAsksForAHolderThatWasNotSeen();
     void aLeaderWithStandbysIsHeld();
     void theMedianDiagnosisIsShortOnATerminal();
 };
@@ -270,6 +273,34 @@ void LockCardTest::aNoteNamesItsPeriod()
     verdict.refusals = 14;
     QCOMPARE(waitersValue(verdict).text, u"≥ 14 attempts refused");
     QCOMPARE(waitersValue(verdict).note, u"during the hold");
+}
+
+void LockCardTest::aShortCardUsesWords()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", cardToken, 60'000);
+    CardContext context = cardContextOf(locks);
+    context.isShort = true;
+    context.supplied.lease = 50s;
+    QCOMPARE(lockCard(locks.shown("lock:a"), context).fact(CardFact::HeldFor).certainty, ValueCertainty::Unknown);
+
+    locks.clock.advance(15s);
+    context.now = locks.clock.now();
+    const LockCard card = lockCard(locks.shown("lock:a"), context);
+    QCOMPARE(card.fact(CardFact::HeldFor).line(), u"at least 15 s");
+    QCOMPARE(card.fact(CardFact::Ttl).line(), u"45 s of 50 s");
+}
+
+void LockCardTest::aRemarkAsksForAHolderThatWasNotSeen()
+{
+    AssessedLocks locks;
+    Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Info, TraceCertainty::Probable);
+    problem.keys = { "lock:a" };
+    problem.locks.emplace_back(locks.put("lock:a", cardToken, 60'000));
+    QVERIFY(nextSteps(problem, {}, 10).value(0).text.startsWith(u"Check whether the holder is still running."));
+
+    problem.verdict.liveness = Liveness::Alive;
+    QVERIFY(nextSteps(problem, {}, 10).value(0).text.startsWith(u"The holder is active."));
 }
 
 void LockCardTest::aLeaderWithStandbysIsHeld()

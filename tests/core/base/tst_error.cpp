@@ -9,6 +9,7 @@ class ErrorTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void everyKindHasNameTextAndHint();
+    void aRefusalGivesOnlyItsReason();
     void kvrocksWrongTypeIsRecognized();
     void repliesAreClassifiedByTheirFirstWord_data();
     void repliesAreClassifiedByTheirFirstWord();
@@ -26,6 +27,14 @@ void ErrorTest::everyKindHasNameTextAndHint()
         names.insert(QString(errorName(kind)));
     }
     QCOMPARE(names.size(), errorKindCount);
+}
+
+void ErrorTest::aRefusalGivesOnlyItsReason()
+{
+    const QString reason = QStringLiteral("the lock has no token to check");
+    QCOMPARE(errorNote(makeError(ErrorKind::Usage, reason)), reason);
+    QCOMPARE(errorNote(makeError(ErrorKind::NotSupported, reason)), QString(QStringLiteral("refused: ") + reason));
+    QVERIFY(errorNote(makeError(ErrorKind::NotSupported)).endsWith(u"settings)"));
 }
 
 void ErrorTest::kvrocksWrongTypeIsRecognized()

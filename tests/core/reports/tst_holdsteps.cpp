@@ -263,7 +263,7 @@ void HoldStepsTest::anEarlierHoldSaysWhatTheConnectionsProve()
     QCOMPARE(firstRowWith({ { young, own } }), u"already held; no open connection can have acquired it");
     QVERIFY(
         firstRowWith({ { young, waiter } }).startsWith(u"already held; apart from its waiters, no open connection"));
-    QVERIFY(firstRowWith({ { old, waiter } }).endsWith(u"; 2 open connections are old enough to have acquired it"));
+    QCOMPARE(firstRowWith({ { old, waiter } }), u"already held");
     QCOMPARE(firstRowWith({ { old, waiter } }, true), u"already held");
 }
 

@@ -440,7 +440,8 @@ void TimelineTest::theDetailsOfADiagnosisHaveAllItsFindings()
         text += line.label + u'|' + line.text + u'\n';
     QVERIFY2(text.contains(u"Waits|Waits for lock:pay"), qPrintable(text));
     QVERIFY2(text.contains(u"Earlier|Abandoned: lock:nightly"), qPrintable(text));
-    QVERIFY2(text.contains(u"Note|lock:job has no TTL, but is too recent to judge."), qPrintable(text));
+    QVERIFY2(
+        text.contains(u"Note|lock:job has no TTL, but was not observed long enough for a verdict."), qPrintable(text));
 
     const TimelineRow row = timelineRow(entry, timeline.context(), timeline.nowMs);
     QVERIFY2(row.sentence.contains(QString(u"Observation: " + row.duration)), qPrintable(row.sentence));

@@ -234,7 +234,7 @@ void CliRandomTokensTest::aPossibleLockIsOnlyALead()
 
     server.cli.ask({ "SET", "weekly/digest", randomUuidHex() });
     const QByteArray young = server.diagnosis();
-    QVERIFY2(young.contains("too recent to judge: weekly/digest (no TTL"), young.constData());
+    QVERIFY2(young.contains("not observed long enough for a verdict: weekly/digest (no TTL"), young.constData());
 
     QCOMPARE(server.run(u"families --mark nightly-report lock"_s).status, 0);
     server.abandon("nightly-report");

@@ -246,8 +246,8 @@ void CliStuckLocksTest::nothingSeenSaysHowToNameTheLock()
 {
     CliFixture cli(cliPath());
     const QByteArray report = cli.run(stuckCommand("diagnose --no-trace --duration 1s")).out.simplified();
-    QVERIFY2(report.contains("No lock activity was seen") && report.contains("unrecognized")
-            && report.contains("--mark KEY lock"),
+    QVERIFY2(report.contains("No lock activity was seen") && report.contains("name it with --key.")
+            && !report.contains("may not have been due"),
         report.constData());
 
     const QByteArray trace = cli.run(stuckCommand("trace --yes --force --duration 1s")).out.simplified();

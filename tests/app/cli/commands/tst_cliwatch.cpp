@@ -354,7 +354,7 @@ void CliWatchTest::theScreenShowsLocksAndGoesAway()
     const auto process = terminal.start(cliPath(), { QStringLiteral("watch") }, m_cli->environment());
     QVERIFY2(terminal.waitForScreen(QStringLiteral("lock:on-screen")), terminal.output().constData());
     QVERIFY(terminal.picture().isAlternate());
-    QVERIFY(terminal.output().contains("REMAINING"));
+    QVERIFY(terminal.picture().text().contains(u"TTL") && !terminal.output().contains("REMAINING"));
     QCOMPARE(terminal.settings().c_lflag & (ICANON | ECHO), tcflag_t(0));
     if (signal <= 0)
         terminal.type(signal == 0 ? "q" : "\x03");

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/cardsentences.h"
 #include "cli/output/linebreaks.h"
+#include "cli/output/shortcard.h"
+#include "cli/output/stressreporttext.h"
 #include "cli/output/texttable.h"
 #include "support/testsupport.h"
 
@@ -11,6 +14,9 @@ class TextTableTest : public QObject {
 private Q_SLOTS:
     void columnsAreAsWideAsTheirCells();
     void aLongCellPushesItsOwnLineOnly();
+    void noCellStaysWithoutItsTitle();
+    void aShortCardKeepsItsWarnings();
+    void aVerdictIsRepeatedOnlyIfItScrollsAway();
     void manyRowsLeaveInPieces();
     void fingerprintsAndCommandsAreNotSplit();
 };
@@ -40,6 +46,50 @@ void TextTableTest::aLongCellPushesItsOwnLineOnly()
     table.add({ QStringLiteral("a"), QStringLiteral("2") });
     table.flush();
     QCOMPARE(text, QByteArray("abcdefgh  1\na     2\n"));
+}
+
+void TextTableTest::noCellStaysWithoutItsTitle()
+{
+    QByteArray text;
+    TextTable table({ {}, {} }, [&text](const QByteArray& piece) { text += piece; });
+    table.foldTo({ .width = 24 });
+    table.keepShortLastCells();
+    table.add({ QStringLiteral("KEY"), QStringLiteral("WAITERS") });
+    table.add({ QStringLiteral("lock:orders:123456"), QStringLiteral("3") });
+    table.flush();
+    QCOMPARE(text, QByteArray("KEY\nlock:orders:123456\n     WAITERS 3\n"));
+}
+
+void TextTableTest::aShortCardKeepsItsWarnings()
+{
+    using namespace Qt::StringLiterals;
+    LockCard card { .verdict = u"Deadlock with lock:b"_s, .tone = CardTone::Critical, .subject = u"lock:a"_s };
+    card.fact(CardFact::Holder) = { .text = u"transfer-a"_s, .note = u"renewed 1 s ago"_s };
+    card.fact(CardFact::Waiters) = { .text = u"1"_s };
+    card.fact(CardFact::HeldFor) = { .text = u"unknown"_s, .certainty = ValueCertainty::Unknown };
+    card.warnings = QStringList { u"It may be a new hold."_s };
+    card.evidence = { waiterNamesEvidence(u"transfer-b"_s), { u"Stored"_s, u"hash, 1 element"_s } };
+    card.next = { .text = u"Restart one client, or run:"_s,
+        .command = u"lockscope-cli force-release lock:a"_s,
+        .commandWarning = u"Run it only once."_s };
+
+    QCOMPARE(cli::shortCardText(card, {}, {}, {}),
+        u"lock:a  deadlock with lock:b\n"
+        "  Holder    transfer-a, renewed 1 s ago\n"
+        "  Waiting   transfer-b\n"
+        "  Unknown   age\n"
+        "  Warning   It may be a new hold.\n"
+        "Run it only once.\n"
+        "Restart one client, or run: lockscope-cli force-release lock:a\n"_s);
+}
+
+void TextTableTest::aVerdictIsRepeatedOnlyIfItScrollsAway()
+{
+    const QString once = QStringLiteral("FAILED: a\n\nChecks:\nLoad:\n");
+    const QString report = once + QStringLiteral("\nFAILED: a\n");
+    QCOMPARE(cli::withOneVisibleVerdict(report, { .width = 80, .height = 24 }), once);
+    QCOMPARE(cli::withOneVisibleVerdict(report, { .width = 80, .height = 5 }), report);
+    QCOMPARE(cli::withOneVisibleVerdict(report, {}), report);
 }
 
 void TextTableTest::manyRowsLeaveInPieces()
