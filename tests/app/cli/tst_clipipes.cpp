@@ -3,6 +3,7 @@
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testfiles.h"
+#include "support/tracefixture.h"
 
 #include <QFile>
 #include <QJsonObject>
