@@ -110,7 +110,7 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
 
     // The deadline is a part of the token.
     if (context.disclosure == Disclosure::Tokens)
-        lines += { CardWords::tr("Deadline"), storedDeadlineText(lock) };
+        lines += { CardWords::tr("Deadline"), storedDeadlineText(lock), context.isShort };
     if (verdict.hasInferredStop()) {
         lines += { CardWords::tr("Renewals"),
             CardWords::tr("usually every %1 for similar locks").arg(durationText(verdict.usualRenewalPeriod)), true };
