@@ -189,6 +189,9 @@ void ScriptCall::addMemberStep(KeyUse& use, MonitorVerb verb, std::span<const Co
         use.ttlRule = step.ttlRule;
         use.setsTtl = true;
     }
+    const auto isAdded = [&use](const CommandEffect& other) { return traceHash(other.member) == use.addedMember; };
+    if (step.kind == Delete && std::ranges::any_of(steps, isAdded))
+        use.addedMember = 0;
     if (step.kind == Poll) {
         ++use.memberReads;
         const std::string_view own = callersMember(steps);
@@ -225,6 +228,13 @@ void ScriptCall::addMemberWrite(KeyUse& use, MonitorVerb verb, std::span<const C
         use.companionField = step.member;
         use.companionValue = step.token;
     }
+    const bool isUnconditional
+        = step.kind == LockEffect::Kind::Overwrite || verb == MonitorVerb::SAdd || verb == MonitorVerb::HIncrBy;
+    // A holder renews by comparing one field with its token, and writing a time to another.
+    const bool renewsField
+        = step.type == KeyType::Hash && use.memberReads > 0 && !use.testsVacancy && step.member != use.member;
+    if (own.empty() && isUnconditional && !renewsField)
+        use.addedMember = traceHash(step.member);
     if (own.empty() || use.writes || use.attemptsMember)
         return;
     const bool isUnchecked = use.memberReads == 0 && !use.testsVacancy && !use.readsTtl;
@@ -318,6 +328,8 @@ std::optional<LockEffect::Kind> ScriptCall::kindOf(const KeyUse& use, const Lock
         return Renew;
     if (use.setsTtl && !use.testsVacancy)
         return Expire;
+    if (use.addedMember != 0)
+        return Doubt;
     if (effect.wasChecked && !effect.token.empty())
         return Check;
     if (use.changesMembers)

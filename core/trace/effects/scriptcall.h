@@ -47,6 +47,7 @@ private:
         bool isJoint = false;
         bool isByDigest = false;
         bool writes = false;
+        quint64 addedMember = 0; ///< the hash of one that names no holder, and that the script has not removed again
         bool removesMember = false;
         bool deletes = false;
         bool setsTtl = false;
