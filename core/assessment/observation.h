@@ -11,6 +11,8 @@ namespace lockscope {
 inline constexpr Milliseconds defaultDiagnosisDuration { 45'000 };
 /// Long enough for a job that runs once a minute. It is the default wherever the operator can stop a diagnosis.
 inline constexpr Milliseconds interactiveDiagnosisDuration { 70'000 };
+/// A diagnosis of the default length ends after this if the server has no key and no other client.
+inline constexpr Milliseconds unusedServerDuration { 10'000 };
 
 struct ObservationTime {
     Milliseconds elapsed { 0 };
@@ -20,8 +22,8 @@ struct ObservationTime {
     [[nodiscard]] bool isMinimumOver() const { return elapsed >= Milliseconds(8000); }
 };
 
-/// Whether a warning of the report rests on its latest `observed` time, and not only on what was known before, and
-/// no recurring expiry or loss still lacks a hold that proves it. Until then, a diagnosis uses all of its time.
+/// Whether a warning other than a hazard rests on the latest `observed` time, and not only on what was known before,
+/// and no recurring expiry or loss still lacks a hold that proves it. Until then, a diagnosis uses all of its time.
 [[nodiscard]] bool hasObservedWarning(const ProblemReport& report, Milliseconds observed);
 /// Whether observing this hold until the limit could change its verdict. `isTraced` says whether MONITOR is running.
 [[nodiscard]] bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced);

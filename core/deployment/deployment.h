@@ -112,6 +112,8 @@ public:
     [[nodiscard]] virtual QFuture<Result<ValuePage>> readValue(const ValueRequest& request) = 0;
     /// What the server says of itself at this moment.
     [[nodiscard]] virtual QFuture<Result<ServerFacts>> inspectServer() = 0;
+    /// Whether a master has no key in any database, and no client other than Lockscope. False if it does not tell.
+    [[nodiscard]] virtual QFuture<Result<bool>> isServerUnused() = 0;
     // A request without a node goes to the one master there is, or to all of a quorum (Redlock).
     [[nodiscard]] virtual QFuture<Result<LockInspection>> inspect(const InspectRequest& request) = 0;
     /// What an operator should know before acting on a lock, read now.

@@ -4,6 +4,7 @@
 #include "assessment/judgeddelta.h"
 #include "base/config/typedbytes.h"
 #include "base/text/shortkey.h"
+#include "deployment/unusedserver.h"
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
 
@@ -53,7 +54,18 @@ DiagnosisFeed::DiagnosisFeed(Deployment& deployment, Milliseconds limit, const s
     connect(&deployment, &Deployment::deltaReady, this, &DiagnosisFeed::pull);
     connect(&deployment, &Deployment::traceProgressed, this, &DiagnosisFeed::onProgress);
     connect(&deployment, &Deployment::failed, this, [this](const Error& error) { m_failure = error; });
+    m_unusedCheck.setSingleShot(true);
+    m_unusedCheck.setTimerType(Qt::PreciseTimer);
+    m_unusedCheck.callOnTimeout(this, [this] {
+        if (mayBeUnusedServer(m_period.locks().status()))
+            onUnusedServer(m_deployment, m_period.report(), this, [this] { m_period.finish(); });
+    });
     pull();
+}
+
+void DiagnosisFeed::finishIfUnused()
+{
+    m_unusedCheck.start(std::max(unusedServerDuration - m_period.elapsed(), Milliseconds(0)));
 }
 
 void DiagnosisFeed::pull()

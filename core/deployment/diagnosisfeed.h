@@ -8,6 +8,8 @@
 #include "reports/facts/evictions.h"
 #include "reports/facts/keyjournal.h"
 
+#include <QTimer>
+
 namespace lockscope {
 
 struct WatchOptions;
@@ -21,6 +23,9 @@ public:
     static void configure(WatchOptions& options, TraceScope& scope, const std::optional<LockQuery>& query);
     /// `deployment` outlives this object.
     DiagnosisFeed(Deployment& deployment, Milliseconds limit, const std::optional<LockQuery>& query);
+
+    /// Finishes the period after unusedServerDuration if nobody uses the server. Call it when the observation begins.
+    void finishIfUnused();
 
     [[nodiscard]] ObservationPeriod& period() { return m_period; }
     [[nodiscard]] const ObservationPeriod& period() const { return m_period; }
@@ -46,6 +51,7 @@ private:
 
     Deployment& m_deployment;
     ObservationPeriod m_period;
+    QTimer m_unusedCheck;
     ObservedStory m_story;
     KeyJournal m_journal;
     Evictions m_evictions;

@@ -453,6 +453,19 @@ QFuture<Result<ServerFacts>> LiveDeployment::inspectServer()
     return future;
 }
 
+QFuture<Result<bool>> LiveDeployment::isServerUnused()
+{
+    Completion<bool> completion(d->answers);
+    QFuture<Result<bool>> future = completion.future();
+    d->thread.post([completion = std::move(completion)](EngineWorker& worker) mutable {
+        const Result<OperationService*> operations = worker.operations();
+        if (!operations)
+            return completion.finish(fail(operations.error()));
+        (*operations)->isServerUnused(std::move(completion));
+    });
+    return future;
+}
+
 QFuture<Result<AcquireGrant>> LiveDeployment::acquire(const AcquireRequest& request)
 {
     return d->ask<AcquireGrant>(&OperationService::acquire, request);

@@ -9,6 +9,7 @@
 #include "base/logging.h"
 #include "deployment/deployment.h"
 #include "deployment/problemkeeper.h"
+#include "deployment/unusedserver.h"
 #include "errors/errortext.h"
 
 namespace lockscope {
@@ -82,6 +83,7 @@ void ProblemWatch::followDeployment()
 void ProblemWatch::take(const LockDelta& delta)
 {
     m_journal.take(delta);
+    m_mayBeUnused = mayBeUnusedServer(delta.status);
     m_evictions.take(JudgedDelta(delta).get());
     const bool countsEvictions = isDiagnosing() || steadyNow() < m_countsEvictionsUntil;
     if (countsEvictions && std::exchange(m_diagnosedEvictions, m_evictions).keys() != m_evictions.keys())
@@ -200,6 +202,7 @@ void ProblemWatch::diagnose(const QList<qint32>& databases)
     m_evictions.restart();
     m_diagnosedEvictions = m_evictions;
     m_previousDuration = previous;
+    m_wasUseChecked = false;
     onTraceChanged();
     Q_EMIT changed();
 }
@@ -224,6 +227,19 @@ void ProblemWatch::onReport()
         && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs))
         && !needsMoreObservation(*report, m_trace.request().duration))
         m_trace.finishEarly();
+    else if (isDiagnosing() && report && !report->isFinal && Milliseconds(report->durationMs) >= unusedServerDuration)
+        finishIfUnused();
+}
+
+void ProblemWatch::finishIfUnused()
+{
+    const bool hasDefaultLength = m_trace.request().duration == interactiveDiagnosisDuration;
+    if (std::exchange(m_wasUseChecked, true) || !m_mayBeUnused || !hasDefaultLength || !m_trace.deployment())
+        return;
+    onUnusedServer(*m_trace.deployment(), m_diagnosis, this, [this] {
+        if (isDiagnosing() && m_wasUseChecked && m_trace.step() == TraceFlow::Step::Running)
+            m_trace.finishEarly();
+    });
 }
 
 } // namespace lockscope

@@ -56,6 +56,7 @@ private:
     void show(ProblemReport diagnosis);
     void onTraceChanged();
     void onReport();
+    void finishIfUnused();
 
     TraceFlow& m_trace;
     QMetaObject::Connection m_publications;
@@ -68,6 +69,8 @@ private:
     QString m_recording;
     ProblemReport m_diagnosis;
     LockAccount m_account;
+    bool m_mayBeUnused = false; // the server, by the latest status
+    bool m_wasUseChecked = false; // in this diagnosis
     bool m_wasScanned = false;
     std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
 };

@@ -20,6 +20,7 @@
 #include "operations/restore/formerhold.h"
 #include "operations/restore/restoretask.h"
 #include "redis/serverprobe.h"
+#include "trace/effects/tracepeer.h"
 
 #include <QPointer>
 
@@ -251,6 +252,24 @@ void OperationService::inspectServer(Completion<ServerFacts> completion)
         probeServer(target.anyMaster(), std::move(told), false);
     };
     m_router.perform<ServerFacts>(m_router.routeTo({}, {}), look, finishing(std::move(completion)));
+}
+
+void OperationService::isServerUnused(Completion<bool> completion)
+{
+    const Act<bool> look = [](LockTarget& target, Handler<bool> answered) {
+        const auto isEmpty = std::make_shared<bool>(false);
+        Connection& master = target.anyMaster();
+        master.send({ "INFO", "keyspace" }, [isEmpty](const Result<ReplyView>& reply) {
+            *isEmpty = reply && factsIn(reply->bytes()).databases.isEmpty();
+        });
+        master.send(
+            { "CLIENT", "LIST" }, [isEmpty, answered = std::move(answered)](const Result<ReplyView>& reply) mutable {
+                answered(*isEmpty && reply
+                    && std::ranges::all_of(
+                        parseListedClients(reply->bytes()), isLockscopeClientName, &ListedClient::name));
+            });
+    };
+    m_router.perform<bool>(m_router.routeTo({}, {}), look, finishing(std::move(completion)));
 }
 
 void OperationService::assess(const InspectRequest& request, Completion<ReleaseImpact> completion)

@@ -32,6 +32,7 @@ public:
 
     void readValue(const ValueRequest& request, Completion<ValuePage> completion);
     void inspectServer(Completion<ServerFacts> completion);
+    void isServerUnused(Completion<bool> completion);
     /// Starts client tracking on every master. Calls `next` exactly once, also if a server refuses or is unreachable.
     void trackWrites(const TrackingTicket& ticket, UniqueFunction<void()> next);
     void inspect(const InspectRequest& request, Completion<LockInspection> completion);

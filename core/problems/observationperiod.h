@@ -40,6 +40,7 @@ public:
     /// The latest state of all locks, which can be more recent than the deltas.
     void take(const LockSnapshot& snapshot);
 
+    [[nodiscard]] Milliseconds elapsed() const;
     [[nodiscard]] Milliseconds remaining() const;
     /// Whether the period may end before its limit: it has observed a warning, and more observation would not change a
     /// verdict; or finish() was called. `isTraced`: whether the trace is still running.
@@ -53,7 +54,6 @@ public:
     [[nodiscard]] ProblemReport report(std::optional<QueryAnswer>* answer = nullptr) const;
 
 private:
-    [[nodiscard]] Milliseconds elapsed() const;
     [[nodiscard]] ProblemReport allProblems() const;
     [[nodiscard]] bool areVerdictsStable(bool isTraced) const;
     void addUnjudgedWaiters(ProblemReport& report) const;

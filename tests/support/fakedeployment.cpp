@@ -133,6 +133,8 @@ QFuture<Result<ServerFacts>> FakeDeployment::inspectServer()
     return answer<ServerFacts>(m_serverFacts);
 }
 
+QFuture<Result<bool>> FakeDeployment::isServerUnused() { return answer<bool>(Result<bool>(false)); }
+
 QFuture<Result<DoctorReport>> FakeDeployment::examine(const DoctorOptions& options)
 {
     if (!options.capabilitiesOnly) {

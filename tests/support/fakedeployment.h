@@ -59,6 +59,7 @@ public:
     void cancelExamination() override { ++m_examinationCancellations; }
     [[nodiscard]] QFuture<Result<ValuePage>> readValue(const ValueRequest& request) override;
     [[nodiscard]] QFuture<Result<ServerFacts>> inspectServer() override;
+    [[nodiscard]] QFuture<Result<bool>> isServerUnused() override;
     [[nodiscard]] QFuture<Result<LockInspection>> inspect(const InspectRequest& request) override;
     [[nodiscard]] QFuture<Result<ReleaseImpact>> assess(const InspectRequest& request) override;
     [[nodiscard]] QFuture<Result<AcquireGrant>> acquire(const AcquireRequest& request) override;

@@ -105,6 +105,7 @@ private:
     QString m_output;
     std::optional<QString> m_name;
     std::optional<LockQuery> m_query;
+    bool m_hasDefaultLimit = false;
     bool m_isPassive = false;
     bool m_failsOnFindings = false;
     bool m_isTraceRefused = false;
@@ -148,6 +149,7 @@ Status DiagnoseCommand::check()
     if (m_isPassive && (invocation().yes || m_request.force))
         return usage(Cli::tr("--no-trace cannot be used with --yes or --force"));
     const bool isInteractive = !invocation().json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
+    m_hasDefaultLimit = m_hasDefaultLimit || m_limit == 0ms;
     if (m_limit == 0ms)
         m_limit = isInteractive ? interactiveDiagnosisDuration : defaultDiagnosisDuration;
     return checkNameOption(invocation(), m_name);
@@ -202,6 +204,8 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, LiveView& view
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
         view.show(Cli::tr("Observing locks with MONITOR"), m_request.duration);
         view.finishOnEnter([&run] { run.period().finish(); });
+        if (m_hasDefaultLimit)
+            run.finishIfUnused();
         const std::unique_ptr<QTimer> announcement = announceAwaitedHold(session, run);
         return runTrace(session, m_request);
     });
@@ -245,6 +249,8 @@ Result<int> DiagnoseCommand::run(Session& session)
     if (!trace(session, run, view)) {
         view.show(Cli::tr("Observing locks"), run.period().remaining());
         view.finishOnEnter([&run] { run.period().finish(); });
+        if (m_hasDefaultLimit)
+            run.finishIfUnused();
         observeUntil(
             session, run.period().remaining(), [&run] { return run.period().isSettled(false) || run.failure(); });
     }
