@@ -66,8 +66,8 @@ bool hasObservedWarning(const ProblemReport& report, Milliseconds observed)
 
     return std::ranges::any_of(report.problems, [&](const Problem& problem) {
         const Assessment& verdict = problem.verdict;
-        return problem.severity != TraceSeverity::Info && !verdict.isPresumed && !problem.remembered
-            && std::max(verdict.evidenceAge, verdict.findingAge) <= observed
+        return problem.severity != TraceSeverity::Info && !problem.isHazard() && !verdict.isPresumed
+            && !problem.remembered && std::max(verdict.evidenceAge, verdict.findingAge) <= observed
             && (!problem.hasEnded() || Milliseconds(report.takenAtMs - problem.endedAtMs) <= observed);
     });
 }

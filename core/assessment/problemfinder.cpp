@@ -418,6 +418,8 @@ void addLaterExpiries(std::vector<Problem>& problems, const LockAccount& account
 void addUnexplained(std::vector<Problem>& problems, std::vector<Problem> more)
 {
     const auto isSameCause = [](const Problem& known, const Problem& problem) {
+        if (known.isHazard())
+            return false;
         const auto isShared = [&](const QByteArray& key) {
             const bool isOfGroup = problem.rule == Rule::RepeatedExpiry || problem.rule == Rule::NeverReleased;
             return isOfGroup ? groupPatternOf(key) == groupPatternOf(problem.keys.first()) : problem.keys.contains(key);
@@ -558,9 +560,10 @@ bool isWorseProblem(const Problem& one, const Problem& other)
         const LockDoubts* doubts = problem.locks.empty() ? nullptr : problem.locks.front()->extras->doubts.get();
         const int beyondNormal
             = blocks && doubts && doubts->holdLength() == HoldLength::LongerThanPeers ? 1 + doubts->holdFactorLog2 : 0;
-        return std::tuple(problem.severity != TraceSeverity::Info, !problem.hasEnded(), problem.severity,
-            problem.kind == ProblemKind::Deadlock, blocks, beyondNormal, blocks && problem.waiting != 0,
-            blocks ? std::max(problem.waiters, 1) : 0, -int(problem.rule), problem.keys.size());
+        return std::tuple(problem.severity != TraceSeverity::Info, !problem.hasEnded(), !problem.isHazard(),
+            problem.severity, problem.kind == ProblemKind::Deadlock, blocks, beyondNormal,
+            blocks && problem.waiting != 0, blocks ? std::max(problem.waiters, 1) : 0, -int(problem.rule),
+            problem.keys.size());
     };
     // The fields of one key can have a problem each.
     const auto name = [](const Problem& problem) {

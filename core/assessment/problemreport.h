@@ -87,6 +87,8 @@ struct Problem {
     /// Whether the problem has ended or was not seen again.
     [[nodiscard]] bool hasEnded() const { return endedAtMs != 0; }
     [[nodiscard]] bool isCurrent() const { return endedAtMs == 0; }
+    /// Whether it is only about what could happen. It then keeps its severity, but follows all that has happened.
+    [[nodiscard]] bool isHazard() const { return finding && finding->isHazard(); }
     [[nodiscard]] ProblemState state() const
     {
         if (isCurrent())
@@ -136,6 +138,7 @@ struct ProblemReport {
     quint64 otherSuspects = 0; ///< locks that are possibly stuck, but part of no problem
     /// By group, the locks without a TTL that are too young for a problem or a lead. A watch lists some after a trace.
     std::vector<std::vector<SharedLock>> youngWithoutTtl {};
+    QList<PolledKey> polledKeys {}; ///< facts, which decide nothing; see choosePolledKeys()
     bool wasTraced = false; ///< MONITOR ran
     Milliseconds duration { 0 }; ///< of the observation
     Milliseconds tracedFor { 0 }; ///< the part of `duration` in which MONITOR ran
@@ -147,6 +150,13 @@ struct ProblemReport {
     {
         return std::ranges::any_of(
             problems, [](const Problem& problem) { return problem.severity != TraceSeverity::Info; });
+    }
+    /// Whether a current problem has severity warning or critical, and is no hazard.
+    [[nodiscard]] bool hasCurrentHarm() const
+    {
+        return std::ranges::any_of(problems, [](const Problem& problem) {
+            return problem.severity != TraceSeverity::Info && problem.isCurrent() && !problem.isHazard();
+        });
     }
     /// Of `problems` and `settled`.
     [[nodiscard]] ProblemCounts counts() const

@@ -42,6 +42,10 @@ void applyHostNames(TraceReport& report, const HostNames& names)
         report.contention = std::make_shared<const Contention>(namedContention(*report.contention, names));
     for (TracedLock& lock : report.locks)
         nameTracedClients(lock, names);
+    for (PolledKey& key : report.polledKeys) {
+        for (TracedClient& client : key.clients)
+            client.host = names.nameOf(client.address);
+    }
     for (TraceFinding& finding : report.findings) {
         for (QList<TracedClient>* clients : { &finding.clients, &finding.victims }) {
             for (TracedClient& client : *clients)

@@ -16,6 +16,7 @@ void removeNonLocks(TraceReport& report, const KeyMarks& marks, const FamilyRegi
         return mark ? mark == KeyMark::None : registry.isDeclaredAsData(key);
     };
     report.stalledKeys.removeIf([&](const TracedLock& key) { return isData(key.database, key.key); });
+    report.polledKeys.removeIf([&](const PolledKey& key) { return isData(key.database, key.key); });
     report.unmatchedDeletes.removeIf([&](const UnmatchedDeletes& one) { return isData(one.database, one.key); });
     QSet<quint64> removed;
     report.locks.removeIf([&](const TracedLock& lock) {

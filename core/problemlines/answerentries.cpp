@@ -28,6 +28,8 @@ struct AnswerWords {
 
 AnswerRank answerRankOf(const OutlineRow& row)
 {
+    if (row.isProblem() && row.problem->isHazard())
+        return AnswerRank::Hazard;
     if (row.isProblem())
         return urgencyOf(*row.problem) == Urgency::Blocking ? AnswerRank::Blocking : AnswerRank::Warning;
     return AnswerRank::Lead;
@@ -234,7 +236,7 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
 {
     QSet<LockPlace> explained;
     for (const OutlineRow& row : reading.outline.rows()) {
-        if (!row.isProblem() || isAboutAnotherSlowHold(row, reading.groups))
+        if (!row.isProblem() || row.problem->isHazard() || isAboutAnotherSlowHold(row, reading.groups))
             continue;
         for (qsizetype i = 0; i < std::min<qsizetype>(row.problem->keys.size(), 50); ++i)
             explained.insert({ row.problem->database, groupPatternOf(row.problem->keys.at(i)) });
@@ -349,7 +351,7 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
         return {};
     if (isChecking)
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("Checking…") });
-    if (tally.groups.total() == 0 && tally.all.past() == 0)
+    if (tally.groups.total() == 0 && tally.all.past() == 0 && !tally.hasPolledKeys)
         return statusEntry(AnswerRank::Status, { AnswerWords::tr("No activity"), tallySentence(tally) });
 
     if (tally.state != State::Complete || tally.groups.unverified > 0 || tally.problems > 0) {

@@ -17,6 +17,7 @@ enum class AnswerRank : quint8 {
     Status, ///< how far the assessment has come
     WarningHint,
     Quiet,
+    Hazard, ///< a warning about what could happen
     Lead, ///< also a remark
     DatedCause, ///< a trace has explained why clients waited
     Waiting,

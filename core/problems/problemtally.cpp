@@ -90,7 +90,7 @@ QString tallySentence(const ProblemTally& tally)
         sentences += unverifiedText(tally.groups);
     else if (tally.problems == 0 && tally.all.past() > 0)
         sentences += noCurrentProblemsText(tally.state == State::Complete);
-    else if (tally.problems == 0 && tally.groups.total() == 0)
+    else if (tally.problems == 0 && tally.groups.total() == 0 && !tally.hasPolledKeys)
         sentences += TallyText::tr("No lock activity has been seen.");
     else if (tally.problems == 0 && tally.state == State::Complete)
         sentences += TallyText::tr("No problems found.");
@@ -124,6 +124,7 @@ ProblemTally ProblemCounter::count(const ProblemReport& report, Health health, b
     tally.state = !m_isChecked ? State::Checking : isComplete ? State::Complete : State::Incomplete;
     tally.groups = countResults(report);
     tally.all = report.counts();
+    tally.hasPolledKeys = !report.polledKeys.isEmpty();
     for (const Problem& problem : report.problems)
         addToTally(tally, problem);
     return tally;

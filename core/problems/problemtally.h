@@ -30,6 +30,7 @@ struct ProblemTally {
     bool isBlockedExact = true; ///< false: there may be more
     Urgency worst = Urgency::None;
     ResultCounts groups {};
+    bool hasPolledKeys = false; ///< see ProblemReport
     qint64 quietSinceMs = 0; ///< wall clock: when all regular acquisitions stopped; 0 if they have not
 
     [[nodiscard]] bool isKnown() const { return state != State::Unknown && (state != State::Checking || problems > 0); }

@@ -15,6 +15,7 @@
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/polledreport.h"
 #include "reports/diagnosisreport.h"
 #include "reports/facts/factjson.h"
 #include "reports/facts/holdsteptext.h"
@@ -209,6 +210,7 @@ QByteArray incidentToJson(const Incident& incident)
         json.array(
             "problems", diagnosis.problems, [&](const Problem& problem) { writeProblem(json, problem, incident); });
         writeQueryAnswer(json, incident);
+        writePolledKeys(json, diagnosis.polledKeys, incident.target);
         json.array("facts", incident.facts, writeFactSheet);
         writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);
         if (diagnosis.wasTraced)

@@ -22,6 +22,7 @@
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/diagnosis/polledreport.h"
 #include "reports/diagnosis/reportentries.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
@@ -207,7 +208,7 @@ QStringList incidentClosingLines(const Incident& incident, bool isFull, bool sta
     }
     if (const QString counts = groupCountsLine(diagnosis, isFull); statesTotals && !counts.isEmpty())
         lines += counts;
-    if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
+    if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty() && diagnosis.polledKeys.isEmpty())
         lines << nothingSeenAdvice(diagnosis) << unrecognizedLockAdvice();
 
     if (incident.nonLocks > 0)
@@ -250,7 +251,7 @@ QString incidentHeadline(const Incident& incident, bool statesTotals)
         sentences += IncidentText::tr("Earlier problems are listed below.");
     if (const QString evictions = incident.evictions.text(); !evictions.isEmpty())
         sentences += evictions;
-    if (!noMatch.isEmpty() || answerOf(diagnosis) == Answer::NothingSeen)
+    if (!noMatch.isEmpty() || (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.polledKeys.isEmpty()))
         return sentences.join(u' ');
 
     const bool isCountInDoubt = diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode)
@@ -266,7 +267,7 @@ QString incidentHeadline(const Incident& incident, bool statesTotals)
 QStringList furtherSlowdownLines(const Incident& incident, bool isFull)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    const bool isFirstInHeadline = !incident.slowdowns.isEmpty() && diagnosis.counts().current == 0
+    const bool isFirstInHeadline = !incident.slowdowns.isEmpty() && !diagnosis.hasCurrentHarm()
         && leadingCauseText(explainedContention(diagnosis)).isEmpty()
         && (!incident.answer || noMatchText(*incident.answer, diagnosis).isEmpty());
     return incident.slowdowns.mid(isFirstInHeadline ? 1 : 0, isFull ? mostFullGroups : mostBriefSlowdowns);
@@ -315,6 +316,16 @@ QString diagnosedContentionText(const ProblemReport& diagnosis, bool isFull, boo
     return contentionText(showsAll ? tables : withoutSingleRows(tables), cells);
 }
 
+IncidentSection polledKeysSection(const Incident& incident)
+{
+    IncidentSection section { polledKeysHeading() };
+    for (const PolledKey& key : incident.diagnosis.polledKeys) {
+        section.lines.append({ {}, polledKeyText(key) });
+        section.lines.append({ {}, polledKeyCommand(key, incident.target), true });
+    }
+    return section;
+}
+
 QList<IncidentSection> incidentSections(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -330,6 +341,7 @@ QList<IncidentSection> incidentSections(const Incident& incident)
         summary.lines.append({ {}, advice });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
+    sections += polledKeysSection(incident);
     if (incident.answer)
         sections += answerSections(*incident.answer, diagnosis);
     for (const RecordedIncident& past : incident.past) {
@@ -364,6 +376,8 @@ QByteArrayList keysOfIncident(const Incident& incident)
     QByteArrayList keys = reportedKeysOf(incident.diagnosis);
     for (const auto& [key, hold] : incident.timeline)
         keys += key;
+    for (const PolledKey& polled : incident.diagnosis.polledKeys)
+        keys += polled.key;
     for (const AuditEntry& action : incident.actions)
         keys += action.key;
     for (const RecordedIncident& past : incident.past)
@@ -481,6 +495,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
+    text += polledKeysText(diagnosis.polledKeys, incident.target, cells);
     QStringList closing = youngLockLines(diagnosis, findings.sections, isFull) + youngPossibleLockLines(incident);
     if (findings.omittedProblems > 0) {
         closing += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
@@ -491,7 +506,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
             pluralCount(findings.omittedLeads));
     }
     closing += furtherSlowdownLines(incident, isFull) + incidentClosingLines(incident, isFull, statesTotals);
-    text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
+    text += (findings.sections.isEmpty() && diagnosis.polledKeys.isEmpty()) || closing.isEmpty() ? u"" : u"\n";
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);
     text += answerDetailsText(incident, isFull, showsTables, showsTables || !findings.showsMistake, wrap)

@@ -90,7 +90,8 @@ void DiagnosisMessage::showResult()
     m_assessment.stop();
     const NotedDiagnosis result = m_timeline.addDiagnosis(m_fromMs, m_untilMs);
 
-    QStringList lines = QStringList(result.problems.mid(0, result.currentProblems) + result.leads).mid(0, mostFindings);
+    QStringList lines = QStringList(result.harmSentences() + result.leads + result.hazardSentences() + result.polled)
+                            .mid(0, mostFindings);
     for (QString& line : lines)
         line = line.size() > longestFinding ? QString(line.left(longestFinding) + u'\u2026') : line;
     lines += tr("The diagnosis ended at %1.").arg(wallSecondText(result.untilMs));

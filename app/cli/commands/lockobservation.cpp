@@ -7,6 +7,7 @@
 #include "deployment/diagnosisfeed.h"
 #include "lab/like/stresslike.h"
 #include "locks/changes/lockmirror.h"
+#include "locks/names/keypattern.h"
 #include "memory/recall.h"
 
 #include <QTimer>
@@ -93,7 +94,8 @@ Result<LockTimings> observeLockTimings(Session& session, const QByteArray& name,
     options.readOnly = true;
     TraceScope untraced;
     DiagnosisFeed::configure(options.watch, untraced, LockQuery(name, LockQuery::Kind::Pattern));
-    options.watch.matches += groupPatternOf(name);
+    if (const QByteArray group = groupPatternOf(name); !isBarePattern(group))
+        options.watch.matches += group;
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
 

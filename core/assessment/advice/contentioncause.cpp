@@ -180,7 +180,7 @@ bool troublesLock(const TraceFinding& finding)
 {
     using enum TraceFinding::Kind;
     const bool isStuck = finding.kind == SilentHolder || finding.kind == Blocking || finding.kind == Abandoned;
-    return isStuck || (finding.severity != TraceSeverity::Info && finding.kind != BusyRetry);
+    return isStuck || (finding.severity != TraceSeverity::Info && finding.kind != BusyRetry && !finding.isHazard());
 }
 
 ContentionPlaces troubledGroupsOf(const ProblemReport& report)
@@ -190,7 +190,7 @@ ContentionPlaces troubledGroupsOf(const ProblemReport& report)
         const bool isBusyRetry = problem.finding && problem.finding->kind == TraceFinding::Kind::BusyRetry;
         const bool isRemark = problem.rule == Rule::LongWaits || problem.rule == Rule::Saturated
             || (problem.severity == TraceSeverity::Info && !problem.isAboutCurrentHolds());
-        if (!isBusyRetry && !isRemark)
+        if (!isBusyRetry && !isRemark && !problem.isHazard())
             addTroubledGroups(places, problem.database, problem.keys);
     }
     return places;

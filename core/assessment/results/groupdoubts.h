@@ -25,7 +25,7 @@ struct GroupCase {
     std::vector<const StalledJob*> stalledJobs {};
     QList<NestedHolds::EarlyRelease> earlyReleases {};
     QList<QByteArray> warnedKeys {}; ///< that a warning names
-    bool hasRecentWarning = false; ///< false: the warnings were over before the observation began
+    bool hasRecentWarning = false; ///< false: the warnings are hazards, or were over before the observation began
     bool areExpiriesReported = false; ///< by a warning
     QList<QByteArray> remarkedKeys {}; ///< that an `info` problem names, unless the group's role explains it
 };

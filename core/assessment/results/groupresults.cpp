@@ -87,7 +87,7 @@ void addProblemsToCases(GroupCases& cases, const ProblemReport& report)
             GroupCase& group = cases.ofKey(problem.database, key);
             if (problem.severity != TraceSeverity::Info) {
                 addResultKey(group.warnedKeys, key);
-                group.hasRecentWarning = group.hasRecentWarning || !isEarlier;
+                group.hasRecentWarning = group.hasRecentWarning || (!isEarlier && !problem.isHazard());
                 group.areExpiriesReported = group.areExpiriesReported || isAboutExpiries;
             } else if (!isRemarkExplained(problem, group.summary)) {
                 addResultKey(group.remarkedKeys, key);

@@ -13,6 +13,7 @@
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "locks/names/keypattern.h"
 #include "locks/status/possiblelock.h"
 
 #include <QCoreApplication>
@@ -292,7 +293,7 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
     if (!isDecidedByLaterHolds(cause) || target.hasJustDiagnosed(group.keys.first()))
         return {};
     // The next hold of the group may have another key.
-    const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
+    const QByteArray subject = group.glob.isEmpty() || isBarePattern(group.glob) ? group.keys.first() : group.glob;
     return SuggestedCommand("diagnose").key(subject).option("duration", "3m").database(group.database).text(target);
 }
 
@@ -316,6 +317,8 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
         return unverifiedText(groups);
     if (report.counts().past() > 0)
         return noCurrentProblemsText(report.coverage.isComplete());
+    if (groups.total() == 0 && !report.polledKeys.isEmpty())
+        return LeadWords::tr("No problem was proven.");
     if (groups.total() == 0) {
         return report.duration.count() > 0
             ? LeadWords::tr("No lock activity was seen in %1.").arg(evidenceAgeText(report.duration))
@@ -393,7 +396,7 @@ QString answerText(const ProblemReport& report, const QString& slowdown)
 QString answerText(const ProblemReport& report, const ProblemCounts& problems, const QString& slowdown)
 {
     QString news;
-    if (problems.current == 0) {
+    if (problems.current == 0 || !report.hasCurrentHarm()) {
         const QString cause = leadingCauseText(explainedContention(report));
         news = cause.isEmpty() ? slowdown : cause;
     }

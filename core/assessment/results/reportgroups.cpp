@@ -5,6 +5,7 @@
 #include "assessment/advice/faultyholds.h"
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/results/polledrows.h"
 #include "assessment/thresholds.h"
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
@@ -192,6 +193,7 @@ void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const
         markUncountedPermits(report.groups, held);
     correctObservedRoles(report);
     addGroupResults(report, finder, held, trace);
+    choosePolledKeys(report, trace);
 
     // These steps also concern the groups that only a result has added.
     markSemaphores(report.groups, finder.account(), held, trace);

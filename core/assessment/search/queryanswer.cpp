@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/results/polledrows.h"
 #include "assessment/results/reportgroups.h"
 #include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
@@ -12,6 +13,7 @@
 #include "families/model/jobname.h"
 #include "families/separatelocks.h"
 #include "locks/evidence/contention.h"
+#include "locks/names/keypattern.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -87,6 +89,47 @@ void addUndiagnosedDatabase(ProblemReport& report, const QueryAnswer& answer)
 
 bool needsAttention(const GroupSummary& group) { return group.result <= GroupResult::Unverified; }
 
+/// The totals of a bare group are those of unrelated keys, so it gets the name and the figures of the matching ones.
+void limitBareGroup(GroupSummary& group, const QueryMatcher& matcher, const TraceReport& matching)
+{
+    const auto isOwn = [&](qint32 database, const QByteArray& key) {
+        return database == group.database && groupPatternOf(key) == group.glob;
+    };
+    QList<LockMatch> matches = matcher.matches();
+    matches.removeIf([&](const LockMatch& match) { return !isOwn(match.database, match.key); });
+    const qsizetype others
+        = group.keys.removeIf([&](const QByteArray& key) { return !matcher.concerns(group.database, key); });
+    const auto lock = std::ranges::find(matches, true, &LockMatch::isLock);
+    const QByteArray key = group.keys.value(0, lock == matches.end() ? QByteArray() : lock->key);
+    if (key.isEmpty() || (key == group.pattern && others == 0))
+        return;
+
+    GroupSummary own { .pattern = key,
+        .database = group.database,
+        .role = group.role,
+        .roleSource = group.roleSource,
+        .glob = group.glob,
+        .keys = group.keys };
+    if (!own.keys.isEmpty()) {
+        own.result = group.result;
+        own.lead = group.lead;
+    }
+    own.acquisitions = own.releases = -1;
+    for (const TracedLock& traced : matching.locks) {
+        if (!isOwn(traced.database, traced.key))
+            continue;
+        own.acquisitions = std::max<qint64>(own.acquisitions, 0) + traced.acquisitions;
+        own.releases = std::max<qint64>(own.releases, 0) + traced.releases;
+        own.refusals = std::max<qint64>(own.refusals, 0) + traced.failedAttempts;
+        own.expiries += traced.expiries;
+        own.waitTotalMs = std::max<qint64>(own.waitTotalMs, 0) + traced.waitTotalMs;
+        own.waitMaxMs = std::max(own.waitMaxMs, traced.waitMaxMs);
+    }
+    if (own.keys.isEmpty() && own.releases > 0)
+        own.result = GroupResult::Working;
+    group = own;
+}
+
 /// A group can have matching and other keys, so its result is computed again from the matching ones alone.
 /// `otherFields` are the separate locks that do not match, although their key may.
 void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, const ProblemFinder& finder,
@@ -105,13 +148,21 @@ void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, co
         group.lead = {};
     }
     addGroupResults(report, finder, held, trace ? &matching : nullptr, &matcher);
+    for (GroupSummary& group : report.groups) {
+        if (isBarePattern(group.glob))
+            limitBareGroup(group, matcher, matching);
+    }
     report.groups.removeIf([&](const GroupSummary& group) {
+        if (isBarePattern(group.glob))
+            return !matcher.concerns(group.database, group.pattern);
         const auto isMatch = [&](const QByteArray& key) { return matcher.concerns(group.database, key); };
         return !matcher.concernsGroup(group.database, group.glob) && std::ranges::none_of(group.keys, isMatch);
     });
     report.contention = withoutContentionGroups(report.contention, [&](const ContentionGroup& group) {
         const auto isSame
             = [&group](const GroupSummary& own) { return own.database == group.database && own.glob == group.pattern; };
+        if (isBarePattern(group.pattern))
+            return group.keyCount > 1 || !matcher.concerns(group.database, group.topKey.key);
         return std::ranges::none_of(std::as_const(report.groups), isSame);
     });
 }
@@ -170,6 +221,7 @@ QueryAnswer answerQuery(ProblemReport& report, QueryMatcher matcher, const Probl
     QueryAnswer answer { matcher.query(), matcher.matchedAs(), matcher.matches(), report };
     const auto isRelated = [&matcher](const Problem& problem) { return isRelatedProblem(problem, matcher); };
     std::erase_if(report.problems, std::not_fn(isRelated));
+    choosePolledKeys(report, trace, &matcher.query());
     // The watch of a key or a pattern has seen nothing else.
     if (!matcher.query().mayBeName()) {
         answer.unrelated = {};

@@ -8,6 +8,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
 #include "families/separatelocks.h"
+#include "locks/names/keypattern.h"
 
 #include <QDateTime>
 
@@ -179,6 +180,8 @@ bool QueryMatcher::concerns(const LockRecord& lock) const
 
 bool QueryMatcher::concernsGroup(qint32 database, const QByteArray& pattern) const
 {
+    if (isBarePattern(pattern) && m_query.kind() != LockQuery::Kind::Pattern && pattern != m_query.text())
+        return false;
     if (matchedAs() == MatchedAs::Key)
         return m_databasesOfKey.contains(database)
             && (pattern == m_query.text() || pattern == groupPatternOf(m_query.text()));

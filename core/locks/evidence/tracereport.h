@@ -157,6 +157,30 @@ struct TracedLock {
     }
 };
 
+/// How clients ask for a key, the most telling first.
+enum class PollKind : quint8 {
+    RefusedWrite,
+    NoEffect, ///< a script that changed nothing, or an increment that was undone at once
+    Test, ///< a read that only tests the key, such as EXISTS or LLEN
+    Read,
+};
+
+/// A key that clients keep asking for, and whose value or oldest member does not change. It need not be a lock.
+struct PolledKey {
+    QByteArray key {};
+    qint32 database = 0;
+    PollKind kind = PollKind::Read;
+    QByteArray command {}; ///< `LLEN`, `SET NX`
+    double perSecond = 0;
+    QList<TracedClient> clients {};
+    bool hasMoreClients = false;
+    qint64 ttlMs = -1; ///< -1: none
+    qint64 idleSeconds = -1; ///< when the trace first read the key; -1 if unknown
+    qint64 oldestMemberMs = -1; ///< the age of the oldest time in a sample of its members; -1 if there is none
+    qint64 unchangedMs = 0; ///< a lower bound
+    bool wasRead = false; ///< false: the key may not exist, and only counts towards the size of its group
+};
+
 /// Totals over all traced keys of one lock group, including those that TraceReport::locks omits.
 struct TracedGroup {
     QByteArray pattern; ///< keyPatternOf(); empty for all groups beyond the limit
@@ -238,7 +262,14 @@ struct TraceFinding {
     /// WorkOutlastsTtl: the end of `evidence`, if it describes a hold whose TTL was set before the trace. Not stored.
     QString unseenLeaseEvidence {};
     bool mayBeNormalHold = false; ///< Blocking: see isBlockingUnconfirmed(). Not stored.
+    bool isTtlRejected = false; ///< NonAtomicAcquire: the lock was left without a TTL. Not stored.
 
+    /// Whether the finding is only about what could happen. The harm of a late DEL is a finding of another kind.
+    [[nodiscard]] bool isHazard() const
+    {
+        return kind == Kind::NonAtomicRelease
+            || (kind == Kind::NonAtomicAcquire && severity != TraceSeverity::Critical && !isTtlRejected);
+    }
     [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
     /// Whether the finding lists this lock.
     [[nodiscard]] bool names(qint32 lockDatabase, const QByteArray& key) const
@@ -285,6 +316,7 @@ struct TraceReport {
     QList<TracedLock> stalledKeys;
     /// `locks` has one entry for each key. These are further fields of those keys that refuse clients; a sample.
     QList<TracedLock> otherFields;
+    QList<PolledKey> polledKeys {}; ///< in no order; empty for a saved capture
     QList<TraceFinding> findings; ///< most severe first
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
     std::shared_ptr<const Contention> contention {}; ///< who holds and who waits; null if MONITOR did not run

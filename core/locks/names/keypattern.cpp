@@ -251,6 +251,8 @@ QByteArray jobPatternOf(QByteArrayView key)
 
 bool wasInStarGroup(QByteArrayView key) { return patternOfSegments(key) == "*" && keyPatternOf(key) != "*"; }
 
+bool isBarePattern(QByteArrayView glob) { return glob.contains('*') && !hasWordLeft(glob); }
+
 bool isHeartbeatName(QByteArrayView key)
 {
     const NameSense name = nameSenseOf(key);

@@ -17,6 +17,9 @@ namespace lockscope {
 [[nodiscard]] QByteArray formerPatternOf(QByteArrayView key);
 /// Whether versions up to 0.5.0 put the key in the group `*`, whereas keyPatternOf() does not.
 [[nodiscard]] bool wasInStarGroup(QByteArrayView key);
+/// Whether the glob has a star and no word, as the group of bare identifiers does. Its keys have nothing in common, so
+/// it is never the pattern of a command, and answers no name.
+[[nodiscard]] bool isBarePattern(QByteArrayView glob);
 /// Whether the key is named like the heartbeat of one client: `lock:heartbeat:7`, but not `heartbeat:7:lock`.
 [[nodiscard]] bool isHeartbeatName(QByteArrayView key);
 

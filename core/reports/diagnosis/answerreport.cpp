@@ -47,7 +47,7 @@ QString searchedPlacesText(const QueryAnswer& answer)
 
 QString noMatchText(const QueryAnswer& answer, const ProblemReport& report)
 {
-    if (answer.matchedAs != MatchedAs::Nothing || !report.problems.empty())
+    if (answer.matchedAs != MatchedAs::Nothing || !report.problems.empty() || !report.polledKeys.isEmpty())
         return {};
     return AnswerReportWords::tr("No lock was seen that matches \"%1\" (%2 observed).")
         .arg(displayText(answer.query.text()), evidenceAgeText(report.duration));

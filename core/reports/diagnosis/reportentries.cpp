@@ -384,7 +384,7 @@ IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReade
     };
 
     for (const Problem& problem : diagnosis.problems) {
-        if (problem.severity != TraceSeverity::Info)
+        if (problem.severity != TraceSeverity::Info && !problem.isHazard())
             addProblem(problem);
     }
 

@@ -9,6 +9,7 @@
 #include "problemlines/problemcells.h"
 #include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/pagereport.h"
+#include "reports/diagnosis/polledreport.h"
 #include "reports/diagnosisreport.h"
 #include "trends/activitytext.h"
 
@@ -119,6 +120,9 @@ void addDiagnosedRemarks(NotedDiagnosis& noted, const Incident& incident)
     noted.waits = contentionSentences(contention);
     for (const ContentionGroup& group : contention.groups)
         noted.keys += group.topKey.key;
+
+    for (const PolledKey& key : incident.diagnosis.polledKeys)
+        noted.polled += polledKeyText(key);
 
     noted.remarks = incidentRemarks(incident);
     for (const std::vector<SharedLock>& holds : incident.diagnosis.youngWithoutTtl)
@@ -257,19 +261,23 @@ NotedDiagnosis TimelineNotes::addDiagnosis(Incident incident, qint64 fromMs, qin
         .observedMs = report.duration.count(),
         .headline = incidentFirstLine(incident),
         .currentProblems = report.counts().current,
-        .isAllClear = answerOf(report) == Answer::Working && report.coverage.isComplete() };
+        .isAllClear
+        = answerOf(report) == Answer::Working && report.coverage.isComplete() && report.polledKeys.isEmpty() };
 
     const CardContext context { .now = report.takenAt, .report = &report, .isForWindow = true };
     QStringList past;
+    QStringList hazards;
     for (const std::vector<Problem>* problems : { &report.problems, &report.settled }) {
         for (const Problem& problem : *problems) {
             if (problem.severity == TraceSeverity::Info)
                 continue;
-            (problem.isCurrent() ? noted.problems : past) += diagnosedProblemSentence(problem, context);
+            QStringList& current = problem.isHazard() ? hazards : noted.problems;
+            (problem.isCurrent() ? current : past) += diagnosedProblemSentence(problem, context);
             noted.keys += problem.keys.mid(0, 2);
         }
     }
-    noted.problems += past;
+    noted.hazards = hazards.size();
+    noted.problems += hazards + past;
     for (const QList<GroupSummary> leads = leadsOf(report, report.groups.size()); const GroupSummary& lead : leads) {
         noted.leads += leadSentence(lead, report);
         noted.keys += lead.keys.mid(0, 1);

@@ -46,11 +46,17 @@ struct NotedDiagnosis {
     QString headline {}; ///< the first line of the CLI's report
     QStringList problems {}; ///< one sentence for each, in the order of that report, like the next
     QStringList leads {};
+    QStringList polled {}; ///< the rows of ProblemReport::polledKeys
     QStringList waits {}; ///< one for each group in which clients waited
     QStringList remarks {}; ///< see incidentRemarks()
     QByteArrayList keys {}; ///< that those name
     qsizetype currentProblems = 0; ///< the first of `problems`
+    qsizetype hazards = 0; ///< the last of the current problems
     bool isAllClear = false;
+
+    /// The current problems that come before the leads, and those that follow them.
+    [[nodiscard]] QStringList harmSentences() const { return problems.mid(0, currentProblems - hazards); }
+    [[nodiscard]] QStringList hazardSentences() const { return problems.mid(currentProblems - hazards, hazards); }
 };
 
 /// What the timeline needs of a watch, and no file has. It lasts as long as its window, and its memory is bounded.

@@ -394,9 +394,11 @@ LockCard timelineCard(const TimelineEntry& entry, const CardContext& context, qi
     (entry.note ? card.next.text : card.reason) = row.sentence;
     if (entry.diagnosis) {
         const NotedDiagnosis& result = *entry.diagnosis;
-        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.problems.mid(0, result.currentProblems));
+        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.harmSentences());
         addDiagnosedSentences(card, HappeningWords::tr("Lead"), result.leads);
         addDiagnosedSentences(card, HappeningWords::tr("Waits"), result.waits);
+        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.hazardSentences());
+        addDiagnosedSentences(card, HappeningWords::tr("Polled"), result.polled);
         addDiagnosedSentences(card, HappeningWords::tr("Earlier"), result.problems.mid(result.currentProblems));
         addDiagnosedSentences(card, HappeningWords::tr("Note"), result.remarks);
     } else if (entry.server && !entry.isConnected() && entry.server->kind != ServerEvent::Kind::NotWatched) {

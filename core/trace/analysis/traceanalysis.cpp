@@ -5,6 +5,7 @@
 #include "families/model/bytetests.h"
 #include "families/publictoken.h"
 #include "trace/analysis/blockedholders.h"
+#include "trace/analysis/polledsummary.h"
 #include "trace/analysis/tracefindings.h"
 #include "trace/analysis/tracestories.h"
 #include "trace/analysis/verdictfindings.h"
@@ -333,6 +334,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         report.undecidedKeys += m_scope.key ? 0 : summarizer.undecidedKeys();
         report.stalledKeys += summarizer.stalledKeys();
         report.otherFields += summarizer.otherFields();
+        report.polledKeys += polledKeysOf(*node, m_scope);
         if (locks.empty())
             locks = std::move(found);
         else

@@ -333,6 +333,7 @@ void addMistakeToFinding(TraceFinding& finding, const LockMistake& mistake, cons
     for (const PeerRef& victim : incident.victims.all())
         addFindingVictim(finding, describeTracedPeer(node, *victim, names));
     finding.hasMoreVictims = finding.hasMoreVictims || incident.victims.isSample();
+    finding.isTtlRejected = finding.isTtlRejected || incident.isTtlRejected;
 }
 
 /// Empty if the usual advice for the kind of mistake fits.

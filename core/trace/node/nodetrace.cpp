@@ -127,6 +127,7 @@ NodeTrace::NodeTrace(QString name, const TraceScope& scope, const FamilyRegistry
           [this](const MonitorLine& line) { onLine(line); }, [this](const MonitorLine* line) { onMalformed(line); })
     , m_keys(scope, registry)
     , m_loops(scope.namedKey())
+    , m_polled(scope, [this](const TracePeer& peer) { return senderOf(peer); })
     , m_commands(std::make_unique<CommandRecorder>(scope, m_keys, m_loops))
     , m_hasLongKeys(scope.key && size_t(scope.key->size()) > MonitorParser::longestArgument)
 {
@@ -189,6 +190,9 @@ void NodeTrace::onCommand(const MonitorLine& line, const PeerRef& peer)
     else
         m_commands->begin(line, peer);
     m_loops.take(line, peer);
+    // Only a reading shows that a key exists.
+    if (isLive())
+        m_polled.take(line, peer);
 
     m_database = line.database;
     if (line.verb == MonitorVerb::Ttl)
@@ -226,6 +230,7 @@ void NodeTrace::onFlush(std::optional<qint32> flushed)
 {
     m_keys.forget(m_nowUs, flushed);
     m_loops.clear();
+    m_polled.clear();
 }
 
 void NodeTrace::onPing(std::string_view message)
@@ -615,6 +620,23 @@ std::vector<TraceReadRequest> NodeTrace::takeReadRequests(size_t most)
     return requests;
 }
 
+std::vector<TraceReadRequest> NodeTrace::takePolledRequests()
+{
+    std::vector<TraceReadRequest> requests;
+    for (const PolledKeys::Reading& due : m_polled.takeDueReadings(m_nowUs))
+        requests.push_back({ .key = due.key, .database = due.database, .type = due.contentType, .isPolled = true });
+    return requests;
+}
+
+void NodeTrace::applyPolledReading(const TraceReading& reading, qint64 readUs)
+{
+    const quint64 id = traceKeyId(reading.database, traceView(reading.sample.key));
+    if (reading.isRefused)
+        return m_polled.refuseReading(id);
+    m_polled.applyReading(
+        id, reading.exists ? &reading.sample : nullptr, reading.hasContent, reading.idleSeconds, readUs);
+}
+
 KeyState NodeTrace::stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const
 {
     if (!key.member.isEmpty())
@@ -670,6 +692,8 @@ KeyState NodeTrace::stateIn(TracedKey& key, const TraceReading& reading, qint64 
 
 void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
 {
+    if (reading.isPolled)
+        return applyPolledReading(reading, readUs);
     const quint64 id
         = traceMemberId(traceKeyId(reading.database, traceView(reading.sample.key)), traceView(reading.member));
     if (!reading.isRefused)
@@ -718,6 +742,7 @@ void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)
         if (client.hasPatterns && !isLockscopeClientName(client.name))
             m_patternSubscribers.insert(traceHostId(traceView(client.address)));
     }
+    m_listsOwnNames = std::ranges::any_of(clients, isLockscopeClientName, &ListedClient::name);
     m_clients = std::move(clients);
     m_clientsListedUs = listedUs > 0 ? listedUs : m_nowUs;
     m_commands->setClients(*m_clients, m_clientsListedUs);
@@ -747,6 +772,14 @@ bool NodeTrace::isOfLockscope(const TracePeer& peer) const
         return false;
     const ListedClient* listed = peer.name.isEmpty() ? listedClient(peer.address) : nullptr;
     return isLockscopeClientName(listed ? listed->name : peer.name);
+}
+
+PolledKeys::Sender NodeTrace::senderOf(const TracePeer& peer) const
+{
+    if (isOfLockscope(peer))
+        return PolledKeys::Sender::Lockscope;
+    const bool isIdentified = !peer.isAnonymous && (m_listsOwnNames || !peer.name.isEmpty());
+    return isIdentified ? PolledKeys::Sender::Application : PolledKeys::Sender::Unknown;
 }
 
 std::optional<bool> NodeTrace::isConnected(const TracePeer& peer) const

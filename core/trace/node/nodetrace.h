@@ -2,6 +2,7 @@
 #pragma once
 
 #include "trace/effects/effectreader.h"
+#include "trace/effects/polledkeys.h"
 #include "trace/effects/retryloops.h"
 #include "trace/keys/tracedkeys.h"
 #include "trace/node/fairwaiters.h"
@@ -33,6 +34,7 @@ struct TraceReadRequest {
     KeyType type = KeyType::String;
     QByteArray member {}; ///< if set, only this field or member is read
     bool hasFieldTtl = false; ///< clients give that field a TTL of its own
+    bool isPolled = false; ///< for PolledKeys, which needs little content, and none if `type` is Other
 };
 
 struct TraceReading {
@@ -44,6 +46,7 @@ struct TraceReading {
     QByteArray member {}; ///< of the request; `exists` and the sample's value and TTL are then the member's
     bool isPartial = false; ///< the key may have more elements than the sample
     bool isRefused = false; ///< the user may not read the key
+    bool isPolled = false; ///< of the request
 };
 
 /// Analyzes the MONITOR output of one server. Memory use is bounded. No I/O. Not thread-safe.
@@ -69,6 +72,8 @@ public:
     /// Sets the clock when there is no stream to take it from.
     void setTime(qint64 nowUs);
     [[nodiscard]] std::vector<TraceReadRequest> takeReadRequests(size_t most);
+    /// The further keys that polledKeys() wants to have read; a few.
+    [[nodiscard]] std::vector<TraceReadRequest> takePolledRequests();
     /// `readUs`: a server time just before the key was read.
     void applyReading(const TraceReading& reading, qint64 readUs);
     /// `listedUs`: a server time before CLIENT LIST ran; 0 for the current time.
@@ -91,6 +96,7 @@ public:
     [[nodiscard]] const FamilyRegistry& registry() const { return m_registry; }
     [[nodiscard]] const TracedKeys& keys() const { return m_keys; }
     [[nodiscard]] const RetryLoops& loops() const { return m_loops; }
+    [[nodiscard]] const PolledKeys& polledKeys() const { return m_polled; }
     [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] bool isLive() const { return !m_name.isEmpty(); }
     /// False if locks that nobody accesses are unknown, except for the traced key. Initially true.
@@ -147,6 +153,8 @@ private:
     bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
     [[nodiscard]] KeyChange applyToTrace(TracedKey& key, const LockEffect& effect);
     void noteTtlRead(TracedKey& key, const LockEffect& effect) const;
+    [[nodiscard]] PolledKeys::Sender senderOf(const TracePeer& peer) const;
+    void applyPolledReading(const TraceReading& reading, qint64 readUs);
     void updateName(TracePeer& peer) const;
     void requestReading(TracedKey& key);
     [[nodiscard]] KeyState stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
@@ -159,6 +167,7 @@ private:
     std::function<void(std::string_view, qint64)> m_onPing;
     TracedKeys m_keys;
     RetryLoops m_loops;
+    PolledKeys m_polled;
     FairWaiters m_fairWaiters { m_keys };
     SilentScripts m_silentScripts;
     const std::unique_ptr<CommandRecorder> m_commands;
@@ -182,6 +191,7 @@ private:
     qint64 m_gaps = 0;
     qint32 m_database = 0; // of the latest command
     bool m_isTtlInSeconds = false; // the latest command that read a TTL has got a rounded one
+    bool m_listsOwnNames = false; // CLIENT LIST shows which connections are Lockscope's
     bool m_isAtGap = false;
     bool m_hasLostChannels = false;
     bool m_hasLongKeys = false;

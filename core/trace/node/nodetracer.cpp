@@ -356,6 +356,7 @@ void NodeTracer::beginRound()
     });
     readTracedKeys(
         m_control, m_control.spec().database, m_trace->takeReadRequests(keysPerTraceRound), m_round->readings);
+    readTracedKeys(m_control, m_control.spec().database, m_trace->takePolledRequests(), m_round->readings);
     m_control.send({ "PING", m_round->marker }, [this](const Result<ReplyView>& reply) {
         if (!m_isMonitoring || !m_round)
             return;

@@ -18,7 +18,7 @@ constexpr const char* semaphoreChannelStart = "redisson_sc:";
 
 Command tracedContentCommand(const TraceReadRequest& request)
 {
-    const QByteArray count = QByteArray::number(maximumSampleElements);
+    const QByteArray count = QByteArray::number(request.isPolled ? PolledKeys::mostReadMembers : maximumSampleElements);
     switch (request.type) {
     case KeyType::Hash:
         return { "HSCAN", request.key, "0", "COUNT", count };
@@ -29,7 +29,8 @@ Command tracedContentCommand(const TraceReadRequest& request)
     case KeyType::List:
         return { "LRANGE", request.key, "0", count };
     default:
-        return { "GETRANGE", request.key, "0", QByteArray::number(maximumTokenBytes) };
+        return { "GETRANGE", request.key, "0",
+            QByteArray::number(request.isPolled ? PolledKeys::longestSharedValue : maximumTokenBytes) };
     }
 }
 
@@ -79,14 +80,19 @@ void readTracedContent(
     Connection& connection, const TraceReadRequest& request, const std::shared_ptr<TraceReading>& reading)
 {
     // First, because reading the content resets the idle time on servers without CLIENT NO-TOUCH.
-    connection.send({ "OBJECT", "IDLETIME", request.key },
-        [reading](const Result<ReplyView>& reply) { reading->idleSeconds = reply ? reply->toInteger(-1) : -1; });
-    connection.send(tracedContentCommand(request), [reading](const Result<ReplyView>& reply) {
-        reading->hasContent = reply.has_value();
-        if (reply)
-            takeTracedContent(reading->sample, *reply);
-        reading->isPartial = reading->sample.size >= quint64(maximumSampleElements) * 3 / 4;
-    });
+    const bool skipsContent = request.isPolled && request.type == KeyType::Other;
+    if (!request.isPolled || skipsContent) {
+        connection.send({ "OBJECT", "IDLETIME", request.key },
+            [reading](const Result<ReplyView>& reply) { reading->idleSeconds = reply ? reply->toInteger(-1) : -1; });
+    }
+    if (!skipsContent) {
+        connection.send(tracedContentCommand(request), [reading](const Result<ReplyView>& reply) {
+            reading->hasContent = reply.has_value();
+            if (reply)
+                takeTracedContent(reading->sample, *reply);
+            reading->isPartial = reading->sample.size >= quint64(maximumSampleElements) * 3 / 4;
+        });
+    }
     connection.send({ "TYPE", request.key }, [reading](const Result<ReplyView>& reply) {
         if (reply && reply->bytes() != "none")
             reading->sample.type = keyTypeByName(reply->bytes());
@@ -101,6 +107,7 @@ void readTracedKey(Connection& connection, const TraceReadRequest& request, cons
     reading->sample.key = request.key;
     reading->sample.type = request.type;
     reading->member = request.member;
+    reading->isPolled = request.isPolled;
     if (request.member.isEmpty())
         readTracedContent(connection, request, reading);
     else

@@ -14,6 +14,7 @@
 #include "problems/problemtally.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/diagnosisreport.h"
+#include "reports/timeline/timelinenotes.h"
 #include "support/assessedlocks.h"
 
 #include <QJsonArray>
@@ -98,6 +99,9 @@ private Q_SLOTS:
     void keysAndCommandsStayWhole();
     void chineseIsBrokenBetweenLetters();
     void onlyAnObservedWarningEndsAPeriod();
+    void aHazardFollowsWhatHappened();
+    void polledKeysAreFactsInEveryFormat();
+    void theBareGroupIsNoPatternAndAnswersNoName();
     void aContinuousWatchKeepsTheOldestHolds();
     void aReleasedFlagIsNoPossibleLock();
     void aFieldOfARefusingHashIsNoAllClear();
@@ -402,6 +406,88 @@ void GroupResultsTest::onlyAnObservedWarningEndsAPeriod()
     QVERIFY(hasObservedWarning(earlier, 20s));
     earlier.problems.front().verdict.findingAge = 5min;
     QVERIFY(!hasObservedWarning(earlier, 20s));
+}
+
+void GroupResultsTest::aHazardFollowsWhatHappened()
+{
+    AssessedLocks locks;
+    putIdleLock(locks, "lock:a", 1h);
+    ProblemReport report = resultsOf(locks, { "lock:a" });
+    QCOMPARE(resultWords(report), u"open_hold");
+
+    Problem hazard = Problem::of(Rule::Misuse, TraceSeverity::Warning, TraceCertainty::Observed);
+    hazard.keys = { "lock:a" };
+    hazard.finding.emplace().kind = TraceFinding::Kind::NonAtomicRelease;
+    hazard.finding->keys = hazard.keys;
+    hazard.finding->clients = { TracedClient { "10.0.3.7:4711", {}, {}, {}, {} } };
+    report.problems = { hazard };
+    report.groups.first().keys.clear();
+    addGroupResults(report, locks.finder, { locks.shown("lock:a") }, nullptr);
+    QCOMPARE(resultWords(report), u"open_hold");
+    QVERIFY(!hasObservedWarning(report, 20s));
+
+    const Incident incident { report, {}, {} };
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.contains(u"\n1. Unverified") && text.contains(u"\n2. Misuse"), qPrintable(text));
+    QCOMPARE(incident.outcome().exitCode(), 5);
+    const NotedDiagnosis noted = TimelineNotes().addDiagnosis(incident, 1, 2);
+    QVERIFY(noted.harmSentences().isEmpty() && noted.leads.size() == 1 && noted.hazardSentences().size() == 1);
+}
+
+void GroupResultsTest::polledKeysAreFactsInEveryFormat()
+{
+    AssessedLocks locks;
+    Incident incident { resultsOf(locks, {}), {}, {} };
+    const TracedClient worker { "10.0.3.7:4711", "worker-1", {}, {}, {} };
+    incident.diagnosis.polledKeys = {
+        { .key = "mq:active",
+            .kind = PollKind::Test,
+            .command = "LLEN",
+            .perSecond = 13,
+            .clients = { worker },
+            .idleSeconds = 1500 },
+        { .key = QByteArray("session:") + resultToken, .command = "GET", .perSecond = 1, .clients = { worker } },
+    };
+    QCOMPARE(incident.outcome().exitCode(), 0);
+
+    const NotedDiagnosis noted = TimelineNotes().addDiagnosis(incident, 1, 2);
+    QCOMPARE(noted.polled.size(), 2);
+    QVERIFY(noted.polled.first().startsWith(u"mq:active: LLEN, 13/s, from worker-1 (10.0.3.7:4711); no TTL; idle for"));
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.contains(noted.polled.first()) && text.contains(noted.polled.last()), qPrintable(text));
+
+    for (const QByteArray& report :
+        { text.toUtf8(), incidentToJson(incident), incidentFileContents(incident, QStringLiteral("a.md")),
+            incidentFileContents(incident, QStringLiteral("a.html")) }) {
+        QVERIFY2(report.contains("show mq:active") && !report.contains(resultToken) && !report.contains("force-release")
+                && !report.contains("No lock activity"),
+            report.constData());
+    }
+}
+
+void GroupResultsTest::theBareGroupIsNoPatternAndAnswersNoName()
+{
+    const GroupSummary lead { .pattern = "*",
+        .glob = "*",
+        .result = GroupResult::Unverified,
+        .lead = { .cause = LeadCause::Expiries },
+        .keys = { "193", "196" } };
+    const QString command = leadText(lead, {}).command;
+    QVERIFY2(command.contains(u"diagnose 193 "), qPrintable(command));
+
+    AssessedLocks locks;
+    ObservationPeriod period(70s, locks.clock);
+    period.ask(LockQuery::ofArgument("191"));
+    LockDelta delta;
+    delta.status.completeness.complete = true;
+    for (const char* key : { "191", "193", "196" })
+        delta.changed.emplace_back(locks.put(key, resultToken, 7'200'000));
+    period.take(delta);
+    const ProblemReport report = period.report();
+    QCOMPARE(report.groups.size(), 1);
+    QCOMPARE(report.groups.first().pattern, "191");
+    QCOMPARE(report.lockCount, 1U);
+    QVERIFY(!period.matcher()->concernsGroup(0, "*"));
 }
 
 void GroupResultsTest::aContinuousWatchKeepsTheOldestHolds()

@@ -48,6 +48,8 @@ private Q_SLOTS:
     void showsAFindingBeforeTheObservationEnds();
     void guessesNoHolderWithoutKnowingTheOtherLocks();
     void asksOnATerminal();
+    void namesAPolledKeyInAnyDatabase();
+    void endsEarlyOnlyOnAnUnusedServer();
     void enterFinishesWithAReport();
     void reportsKeepTextAsText();
     void admitsClientsThatWereAlreadyBlocked();
@@ -230,6 +232,47 @@ void CliDiagnoseTest::asksOnATerminal()
         QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
         QCOMPARE(process->exitCode(), 0);
         QCOMPARE(fixture.monitorCalls(), agrees ? 1 : 0);
+    }
+}
+
+void CliDiagnoseTest::namesAPolledKeyInAnyDatabase()
+{
+    TraceFixture fixture(program);
+    TracedApplication worker(fixture.server->port());
+    worker.run({ "SELECT", "3" });
+    worker.run({ "RPUSH", "mq:events:active", "job-of-a-dead-worker" });
+    const auto process = fixture.cli.start(words("diagnose events --yes --force --duration 5s --json"));
+    const CliResult result = finishWhile(*process, [&] { worker.run({ "LLEN", "mq:events:active" }); });
+
+    const QJsonObject row = result.json().value(u"polled_keys").toArray().at(0).toObject();
+    QVERIFY2(row[u"key"].toString() == u"mq:events:active" && row[u"db"].toInt() == 3
+            && row[u"command"].toString() == u"LLEN" && !result.out.contains("dead-worker"),
+        result.out.constData());
+    QCOMPARE(result.status, 0);
+}
+
+void CliDiagnoseTest::endsEarlyOnlyOnAnUnusedServer()
+{
+    CliFixture cli(program);
+    const auto start = [&cli](const SandboxServer& server, const char* options) {
+        return cli.start(words(options) + QStringList { QStringLiteral("--uri"), server.tcpSpec().redactedUri() });
+    };
+    const auto unused = std::move(*SandboxServer::start({ true, {}, {} }));
+    const auto used = std::move(*SandboxServer::start({ true, {}, {} }));
+    const TracedApplication client(used->port());
+
+    const auto waiting = start(*used, "diagnose --no-trace --json");
+    const auto timed = start(*unused, "diagnose --no-trace --json --duration 45s");
+    const auto traced = start(*unused, "diagnose --yes --force --json");
+    const auto passive = start(*unused, "diagnose --no-trace --json");
+    for (QProcess* process : { traced.get(), passive.get() }) {
+        const int durationMs = CliFixture::finish(*process).json().value(u"duration_ms").toInt();
+        QVERIFY2(durationMs >= 9900 && durationMs < 30'000, qPrintable(QString::number(durationMs)));
+    }
+    for (QProcess* process : { waiting.get(), timed.get() }) {
+        QVERIFY(!process->waitForFinished(0));
+        process->kill();
+        process->waitForFinished();
     }
 }
 
