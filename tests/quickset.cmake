@@ -245,6 +245,7 @@ lockscope_quick_set(tst_clientspage EXCEPT tableLanesAndSentenceNameTheSameClien
     aKeyShowsItsPeriodAndNoOtherProblem aTraceWithoutHoldsKeepsTheRecordedTable anExportSaysWhatThePageSays)
 lockscope_quick_set(tst_connectionscreens EXCEPT everyDialog theEditorKeepsItsButtonsOnScreen)
 lockscope_quick_set(tst_connectionsdialog EXCEPT testSaysWhatIsWrong)
+lockscope_quick_set(tst_cuttext EXCEPT noPageOrDialogCutsItsText:...)
 lockscope_quick_set(tst_doctorpage EXCEPT whatIsLostIsLookedAtAgain)
 lockscope_quick_set(tst_frame EXCEPT theStatusItemNamesEachGap:...)
 lockscope_quick_set(tst_frontends EXCEPT allReleaseTheSameHolds:...)

@@ -196,7 +196,7 @@ QString introduction()
                     Cli::tr("find out which locks block work, and who holds them") },
                 { QStringLiteral("lockscope-cli watch --uri 'sandbox:?workload=demo'"),
                     Cli::tr("watch demo locks on a temporary local server") },
-                { QStringLiteral("lockscope-cli sandbox"), Cli::tr("keep a demo server running to practice on") },
+                { QStringLiteral("lockscope-cli sandbox"), Cli::tr("keep a sandbox running to practice on") },
                 { QStringLiteral("lockscope-cli help"), Cli::tr("show all commands") } }));
 }
 

@@ -428,30 +428,4 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
     return entries;
 }
 
-QList<AnswerEntry> withHintsOpened(QList<AnswerEntry> entries)
-{
-    constexpr qsizetype mostRaisedHints = 2;
-    const auto isHint = [](const AnswerEntry& entry) {
-        return entry.rank > AnswerRank::LeftOut && entry.rank <= AnswerRank::WarningHint;
-    };
-    const qsizetype first = std::ranges::find_if(std::as_const(entries), isHint) - entries.cbegin();
-    const qsizetype count = std::min<qsizetype>(std::ranges::count_if(std::as_const(entries), isHint), mostRaisedHints);
-
-    for (qsizetype i = 0; i < count && first + count > mostOpenedAnswers; ++i)
-        entries.move(first + i, mostOpenedAnswers - count + i);
-    return entries;
-}
-
-QList<AnswerEntry> withTimelineLink(QList<AnswerEntry> entries)
-{
-    if (entries.size() <= mostOpenedAnswers)
-        return entries;
-
-    entries.resize(mostOpenedAnswers);
-    entries.append({ AnswerRank::LeftOut, { .id = "timeline" },
-        { AnswerWords::tr("More"), AnswerWords::tr("The Incidents page lists all current findings, and the past ones."),
-            AnswerNote::Target::Timeline } });
-    return entries;
-}
-
 } // namespace lockscope

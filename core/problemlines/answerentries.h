@@ -32,7 +32,7 @@ enum class AnswerRank : quint8 {
 
 /// What an entry says if it is neither a problem nor a lead. Texts are translated plain text.
 struct AnswerNote {
-    enum class Target : quint8 { None, Group, Server, Hint, Timeline };
+    enum class Target : quint8 { None, Group, Server, Hint };
 
     QString title {};
     QString sentence {};
@@ -73,12 +73,5 @@ struct AnswerReading {
 
 /// The worst entry comes first, and there is always one. Problems and causes that are over have none.
 [[nodiscard]] QList<AnswerEntry> answerEntries(const AnswerReading& reading);
-
-/// The line shows at most this many entries, including its own.
-inline constexpr qsizetype mostOpenedAnswers = 5;
-/// Moves up to two gaps and hints into the opened entries, because the timeline does not list them.
-[[nodiscard]] QList<AnswerEntry> withHintsOpened(QList<AnswerEntry> entries);
-/// Replaces the entries beyond mostOpenedAnswers with a link to the timeline.
-[[nodiscard]] QList<AnswerEntry> withTimelineLink(QList<AnswerEntry> entries);
 
 } // namespace lockscope

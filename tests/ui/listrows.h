@@ -8,6 +8,7 @@
 #include "tab/rowcontrol.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QMenu>
 #include <QTest>
 
@@ -40,13 +41,10 @@ inline ProblemLine* problemRowOf(const QWidget& tab, const QByteArray& key)
         tab, [&key](const ProblemLine& line) { return line.row.problem && line.row.problem->keys.contains(key); });
 }
 
-/// What a screen reader says of the line; empty for null.
-inline QString spokenText(const QListWidgetItem* line)
-{
-    return line ? line->data(Qt::AccessibleTextRole).toString() : QString();
-}
+/// All that the line and its tool tip say; empty for null.
+inline QString spokenText(const ProblemLine* line) { return line ? line->cells().explanation : QString(); }
 
-/// The same for all lines, whether or not their list is open.
+/// The same for all lines.
 inline QString spokenProblems(const QWidget& tab)
 {
     QStringList lines;
@@ -55,33 +53,20 @@ inline QString spokenProblems(const QWidget& tab)
     return lines.join(u'\n');
 }
 
-/// Opens the list for a line that is not the first one, and returns the line's rectangle.
-inline QRect lineRect(const ProblemLine* line)
-{
-    auto* list = static_cast<ProblemList*>(line->listWidget());
-    if (!list->isVisible())
-        list->parentWidget()->findChild<QAbstractButton*>(QStringLiteral("moreAnswers"))->click();
-    list->scrollToItem(line);
-    return list->visualItemRect(line);
-}
-
-/// Clicks the line's Show button.
+/// Clicks Show in the answer line. For a further entry, does what its button on the Incidents page does.
 inline void clickLine(const ProblemLine* line)
 {
-    auto* list = static_cast<ProblemList*>(line->listWidget());
-    if (list->row(line) == 0)
-        return list->parentWidget()->findChild<QAbstractButton*>(QStringLiteral("showAnswer"))->click();
-
-    lineRect(line);
-    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->buttonRect(list->row(line), true).center());
-}
-
-/// Clicks the other button of a line that is not the first one.
-inline void clickMainAction(const QWidget& tab, const ProblemLine* line)
-{
-    lineRect(line);
-    const ProblemList* list = problemsOf(tab);
-    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->buttonRect(list->row(line), false).center());
+    for (const QWidgetList widgets = QApplication::topLevelWidgets(); const QWidget* window : widgets) {
+        for (const QList<ProblemList*> lists = window->findChildren<ProblemList*>(); ProblemList * list : lists) {
+            const int index = list->indexOf(line->row.id);
+            if (list->line(index) != line)
+                continue;
+            if (index > 0)
+                return list->showLine(index);
+            return list->parent()->findChild<QAbstractButton*>(QStringLiteral("showAnswer"))->click();
+        }
+    }
+    QFAIL("no tab has this line");
 }
 
 /// The visible entries of the selected row's menu.

@@ -55,14 +55,8 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
         sendLockRequest(*this, LockRequest::Action::Show, { {}, stuckLocksFilter });
     });
 
-    auto* silences = new QPushButton(tr("S&ilences…"), this);
-    auto* rules = new QPushButton(tr("&Rules…"), this);
-    silences->setObjectName(QStringLiteral("silences"));
-    rules->setObjectName(QStringLiteral("alertRules"));
-    connect(silences, &QPushButton::clicked, this, &AlertBar::silencesWanted);
-    connect(rules, &QPushButton::clicked, this, &AlertBar::rulesWanted);
-    auto* bar = addParts(new QHBoxLayout, { { m_summary, 1 }, silences, rules });
-    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { bar, m_remarks, { m_showStuck, 0, Qt::AlignLeading } });
+    auto* layout
+        = addParts(flushLayout<QVBoxLayout>(this), { m_summary, m_remarks, { m_showStuck, 0, Qt::AlignLeading } });
     if (!NotificationService::isSupported()) {
         QLabel* note
             = textLabel(tr("Desktop notifications are unavailable because this build has no D-Bus support."), this);
@@ -78,10 +72,8 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
 
 void AlertBar::refresh()
 {
-    // Rules, silences, remarks and errors name servers, commands and people.
+    // Remarks and errors name servers, commands and people.
     const bool isPresenting = Presentation::isOn();
-    for (const QList<QPushButton*> buttons = findChildren<QPushButton*>(); QPushButton * button : buttons)
-        button->setHidden(isPresenting);
     m_summary->setText(alertSummary(m_alerts));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
     // Firing alerts get the room.

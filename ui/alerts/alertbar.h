@@ -11,16 +11,12 @@ namespace lockscope {
 class AlertWatch;
 class MessageStrip;
 
-/// The state of alerting, with the buttons for its rules and silences. GUI thread.
+/// The state of alerting. GUI thread.
 class AlertBar final : public QWidget {
     Q_OBJECT
 public:
     /// `alerts` outlives it.
     explicit AlertBar(const AlertWatch& alerts, QWidget* parent = nullptr);
-
-Q_SIGNALS:
-    void silencesWanted();
-    void rulesWanted();
 
 private:
     void refresh();

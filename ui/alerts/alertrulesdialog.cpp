@@ -13,6 +13,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "families/declarationeditor.h"
@@ -108,6 +109,7 @@ QWidget* AlertRulesDialog::buildEditors()
 {
     auto* path = new ElidedLabel(this);
     path->setElideMode(Qt::ElideMiddle);
+    markShortened(path);
     path->setText(m_alerts.rulesFile());
     auto* file = new QWidget(this);
     addParts(new QVBoxLayout(file), { path, { m_editor, 1 } });
@@ -135,6 +137,7 @@ void AlertRulesDialog::build()
     m_preview->header()->setStretchLastSection(false);
     m_preview->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_preview->header()->setSectionResizeMode(1, QHeaderView::Stretch);
+    markShortenedColumns(m_preview, { 1 });
     m_save->setObjectName(QStringLiteral("saveRules"));
     markPrimary(m_save);
     auto* writing = new QWidget(this);

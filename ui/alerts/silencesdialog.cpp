@@ -9,6 +9,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/tonelabel.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
@@ -122,6 +123,7 @@ void SilencesDialog::build()
     setUpList(m_list, tr("Matches"), { tr("Match"), tr("Until"), tr("Reason"), tr("By") });
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(ReasonColumn, QHeaderView::Stretch);
+    markShortenedColumns(m_list, { ReasonColumn });
     m_list->header()->setStretchLastSection(false);
     m_add->setObjectName(QStringLiteral("addSilence"));
     m_add->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);

@@ -17,6 +17,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
@@ -203,6 +204,8 @@ void AuditWindow::buildView()
     for (const AuditColumnWidth& column : auditColumnWidths)
         header->resizeSection(int(column.id), character * column.characters);
     header->setStretchLastSection(true);
+    fitColumnsToText(
+        m_view, { int(AuditColumn::Who), int(AuditColumn::Key), int(AuditColumn::Reason), int(AuditColumn::Server) });
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
     (new QVBoxLayout(m_view->viewport()))->addWidget(m_empty);

@@ -9,6 +9,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "operations/model/restorable.h"
 #include "operations/typedconfirmation.h"
@@ -87,6 +88,7 @@ void BatchRestoreDialog::buildList()
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->resizeSection(RestoreListModel::Key, batchRestoreSize.width() / 3);
     header->setStretchLastSection(true);
+    markShortenedColumns(m_list, { RestoreListModel::Key });
 
     m_unconfirmed->setObjectName(QStringLiteral("unconfirmedReleases"));
     QPushButton* checkAll = m_unconfirmed->addButton(tr("Select &all"));

@@ -172,8 +172,11 @@ void CardView::buildFacts()
 void CardView::orderCardTabs()
 {
     QList<QWidget*> stops { this };
-    for (const QWidget* part : { m_summary, m_step->buttons(), m_ownControls, m_folds[0].section, m_folds[1].section })
-        stops += tabStops(part->layout());
+    for (const QWidget* part :
+        { m_summary, m_pageButtons, m_step->buttons(), m_ownControls, m_folds[0].section, m_folds[1].section }) {
+        if (part)
+            stops += tabStops(part->layout());
+    }
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
 }
@@ -258,6 +261,13 @@ QWidget* CardView::verdictBadge() const { return m_verdict; }
 void CardView::setPlace(const QString& text) { showCardText(m_place, text); }
 
 void CardView::setOwnControls(QWidget* controls) { m_ownControls->layout()->addWidget(controls); }
+
+void CardView::addPageButtons(QWidget* buttons)
+{
+    m_pageButtons = buttons;
+    auto* column = static_cast<QBoxLayout*>(widget()->layout());
+    column->insertWidget(column->indexOf(m_step->buttons()), buttons);
+}
 
 void CardView::showOwnControls(bool isShown)
 {

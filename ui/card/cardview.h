@@ -43,6 +43,8 @@ public:
     /// Takes ownership of a widget that replaces the next step and its buttons during showOwnControls(true).
     void setOwnControls(QWidget* controls);
     void showOwnControls(bool isShown);
+    /// Takes ownership of a row of buttons, which has a layout and stands above those of the next step. Call it once.
+    void addPageButtons(QWidget* buttons);
     /// Takes ownership of a widget. It follows the rows of Evidence, or precedes those of Value.
     /// A fold is hidden while its rows and widgets are.
     void addToFold(Fold fold, QWidget* widget);
@@ -93,6 +95,7 @@ private:
     HoldStepView* m_holdSteps;
     StepBox* m_step;
     QWidget* m_ownControls;
+    QWidget* m_pageButtons = nullptr;
     QBoxLayout* m_notes;
     std::array<FoldParts, 2> m_folds {};
 };

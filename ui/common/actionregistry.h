@@ -62,6 +62,8 @@ enum class ActionId : quint8 {
     ShowStressLab,
     ShowHoldings,
     ShowAlerts,
+    AlertRules,
+    Silences,
     ShowEnded,
     ReduceMotion,
     ThemeSystem,

@@ -7,6 +7,7 @@
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/wraplayout.h"
 
 #include <QCoreApplication>
 #include <QHBoxLayout>
@@ -33,7 +34,10 @@ LockActionBar::LockActionBar(QWidget* parent)
     m_copy->setToolTip(tr("Copy as"));
     m_copy->setPopupMode(QToolButton::InstantPopup);
     m_copy->setMenu(m_copyMenu);
-    connect(m_show, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Show); });
+    connect(m_show, &QToolButton::clicked, this, [this] {
+        request(LockRequest::Action::Show);
+        Q_EMIT showRequested();
+    });
     connect(m_history, &QToolButton::clicked, this, [this] { request(LockRequest::Action::History); });
     connect(m_release, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Release); });
     connect(m_copyMenu, &QMenu::aboutToShow, this, &LockActionBar::fillCopyMenu);
@@ -101,6 +105,17 @@ void LockActionBar::reserveRoomForRelease()
     QSizePolicy policy = m_release->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_release->setSizePolicy(policy);
+}
+
+void LockActionBar::wrapForCard()
+{
+    delete layout();
+    auto* row = new WrapLayout(this, { 6, 6 });
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    for (QToolButton* button : { m_show, m_history, m_release, m_copy }) {
+        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
+        row->addWidget(button);
+    }
 }
 
 void LockActionBar::omitCopy() { m_copy->hide(); }

@@ -37,6 +37,10 @@ public:
     void request(LockRequest::Action action);
     /// The other buttons keep their places while no release is offered.
     void reserveRoomForRelease();
+    void wrapForCard(); ///< the buttons have no icons, and wrap in a narrow place
+
+Q_SIGNALS:
+    void showRequested(); ///< after the request
 
 protected:
     bool event(QEvent* event) override;

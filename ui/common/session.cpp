@@ -33,7 +33,7 @@ QString Session::serverTitle() const
 {
     if (!m_deployment)
         return {};
-    return m_deployment->isSandbox() ? tr("Demo") : m_deployment->title();
+    return m_deployment->title();
 }
 
 void Session::setDeployment(Deployment* deployment)

@@ -127,7 +127,7 @@ void ConnectionFields::build()
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     for (const QString& title : { tr("Standalone"), tr("Unix socket"), tr("Sentinel"), tr("Cluster"),
-             tr("Quorum of independent masters"), tr("Lockscope demo") })
+             tr("Quorum of independent masters"), tr("Sandbox") })
         m_way->addItem(title);
     m_uri->setPlaceholderText(
         tr("paste an address: redis://user:password@host:port/db, host:port or a redis-cli command"));

@@ -7,6 +7,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "errors/errortext.h"
 
 #include <QFileInfo>
@@ -104,16 +105,16 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     , m_demoHint(new ElidedLabel(this))
 {
     m_title->setElideMode(Qt::ElideMiddle);
+    markShortened(m_title);
     m_readOnly->setState(Tone::Warning, QStringLiteral("read-only"), tr("READ-ONLY"));
     m_readOnly->setToolTip(tr("All write commands are blocked before they are sent to the server."));
-    m_sandbox->setState(Tone::Info, QStringLiteral("sandbox"), tr("DEMO"));
+    m_sandbox->setState(Tone::Info, QStringLiteral("sandbox"), tr("SANDBOX"));
     m_sandbox->setToolTip(tr("A temporary local server with demo locks. The server stops when you close the tab."));
     m_insecure->setState(Tone::Danger, QStringLiteral("warning"), tr("INSECURE TLS"));
     m_insecure->setToolTip(tr("The certificate is not verified, so traffic can be intercepted and modified."));
     m_insecure->setObjectName(QStringLiteral("insecureBadge"));
     m_insecure->hide();
-    m_demoHint->setText(
-        tr("This demo has simulated clients. Click Show beside a problem, or search for monthly-report."));
+    m_demoHint->setText(tr("The clients are simulated. Click Show beside a problem, or search for monthly-report."));
     m_demoHint->setForegroundRole(QPalette::PlaceholderText);
     m_demoHint->hide();
     addParts(

@@ -6,6 +6,7 @@
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 
 #include <QDateTime>
 #include <QDropEvent>
@@ -111,6 +112,7 @@ ConnectionTree::ConnectionTree(QWidget* parent)
     header()->resizeSection(NameColumn, 230);
     header()->resizeSection(EnvironmentColumn, 140);
     header()->resizeSection(UsedColumn, 150);
+    markShortenedColumns(this, { NameColumn, ServerColumn });
 }
 
 void ConnectionTree::setBook(const SavedConnections& book)

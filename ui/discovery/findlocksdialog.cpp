@@ -101,6 +101,7 @@ void FindLocksDialog::buildList()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(PatternColumn, QHeaderView::Stretch);
+    markShortenedColumns(m_list, { PatternColumn });
 }
 
 void FindLocksDialog::look()
@@ -231,4 +232,5 @@ void FindLocksDialog::reject()
 
 } // namespace lockscope
 
+#include "common/widgets/shortening.h"
 #include "moc_findlocksdialog.cpp"

@@ -118,6 +118,7 @@ QWidget* FamiliesDialog::buildList()
     m_list->header()->setStretchLastSection(true);
     m_list->header()->setSectionResizeMode(FamilyNameColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FromColumn, QHeaderView::ResizeToContents);
+    markShortenedColumns(m_list, { LibrariesColumn });
     makeParagraph(m_facts);
     m_facts->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_facts->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -339,4 +340,5 @@ void FamiliesDialog::reject()
 
 } // namespace lockscope
 
+#include "common/widgets/shortening.h"
 #include "moc_familiesdialog.cpp"

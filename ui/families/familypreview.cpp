@@ -89,6 +89,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     for (const auto& [column, width] :
         { std::pair { FamilyColumn, 90 }, { TokenColumn, 110 }, { OwnerColumn, 110 }, { TtlColumn, 60 } })
         m_list->setColumnWidth(column, width);
+    fitColumnsToText(m_list, { PreviewKeyColumn, FamilyColumn, TokenColumn, OwnerColumn });
     auto* top = addParts(new QHBoxLayout, { { m_summary, 1 }, m_progress, m_again });
     addParts(flushLayout<QVBoxLayout>(this), { top, { m_list, 1 } });
     setUpSingleShot(m_pause, previewTypingPause, this, &FamilyPreview::look);
@@ -204,4 +205,5 @@ void FamilyPreview::say(const QString& text) { m_summary->setText(text); }
 
 } // namespace lockscope
 
+#include "common/widgets/shortening.h"
 #include "moc_familypreview.cpp"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/diagnosismessage.h"
 
-#include "base/durationtext.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
@@ -85,18 +84,12 @@ void DiagnosisMessage::withdrawOutdatedResult()
 
 void DiagnosisMessage::showResult()
 {
-    constexpr qsizetype mostFindings = 2;
-    constexpr qsizetype longestFinding = 160;
     m_assessment.stop();
     const NotedDiagnosis result = m_timeline.addDiagnosis(m_fromMs, m_untilMs);
 
-    QStringList lines = QStringList(result.problems.mid(0, result.currentProblems) + result.leads).mid(0, mostFindings);
-    for (QString& line : lines)
-        line = line.size() > longestFinding ? QString(line.left(longestFinding) + u'\u2026') : line;
-    lines += tr("The diagnosis ended at %1.").arg(wallSecondText(result.untilMs));
-
     const Tone tone = result.currentProblems > 0 ? Tone::Warning : result.isAllClear ? Tone::Positive : Tone::Info;
-    m_strip->showMessage(tone, result.headline, lines.join(u'\n'));
+    m_strip->showMessage(tone, result.verdict);
+    m_strip->showTime(result.untilMs);
 }
 
 } // namespace lockscope

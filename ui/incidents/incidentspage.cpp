@@ -15,6 +15,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "common/widgets/wraplayout.h"
@@ -25,6 +26,8 @@
 #include "incidents/timelinekeeper.h"
 #include "incidents/timelinereader.h"
 #include "incidents/timelineview.h"
+#include "problems/answernotes.h"
+#include "problems/problemlist.h"
 #include "problems/problemsubject.h"
 
 #include <QDateTime>
@@ -152,7 +155,7 @@ LockSubject subjectOfTimelineEntry(const TimelineEntry& entry)
 } // namespace
 
 IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings& settings, AlertControl& alerts,
-    TimelineKeeper& timeline, QWidget* parent)
+    TimelineKeeper& timeline, ProblemList& answers, QWidget* parent)
     : QWidget(parent)
     , m_problems(session.trace().problems())
     , m_keeper(timeline)
@@ -171,6 +174,7 @@ IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings
     makePlaceholder(m_empty);
     buildList();
     buildCard(alerts);
+    buildEntryButtons(answers);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(buildListPane());
     m_splitter->addWidget(m_card);
@@ -182,10 +186,9 @@ IncidentsPage::IncidentsPage(QString auditFile, const Session& session, Settings
     m_export = buildExport();
     m_message->setDismissible(true);
     auto* top = addParts(new QHBoxLayout, { { alerting, 1 }, { m_export, 0, Qt::AlignTop } });
-    orderTabs(addParts(new QVBoxLayout(this), { top, m_message, { m_empty, 1 }, { m_splitter, 1 } }));
+    orderTabs(addParts(
+        new QVBoxLayout(this), { top, new AnswerNotes(answers, this), m_message, { m_empty, 1 }, { m_splitter, 1 } }));
 
-    connect(alerting, &AlertBar::rulesWanted, &alerts, [&alerts] { alerts.openRules({}); });
-    connect(alerting, &AlertBar::silencesWanted, &alerts, [&alerts] { alerts.openSilences({}); });
     connect(&alerts.watch(), &AlertWatch::changed, this, &IncidentsPage::showList);
     connect(&m_problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
     connect(&Presentation::instance(), &Presentation::changed, this, &IncidentsPage::showList);
@@ -202,6 +205,7 @@ void IncidentsPage::buildList()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setResizeContentsPrecision(measuredIncidentRows);
     m_list->header()->setSectionResizeMode(IncidentSentence, QHeaderView::Stretch);
+    markShortenedColumns(m_list, { IncidentSentence });
     m_actions->takeKeysOf(m_list);
     m_actions->omitCopy();
 
@@ -227,10 +231,18 @@ void IncidentsPage::buildCard(AlertControl& alerts)
     });
 }
 
-QWidget* IncidentsPage::buildListPane()
+void IncidentsPage::buildEntryButtons(ProblemList& answers)
 {
-    auto* pane = new QWidget(this);
-    m_visit = new QPushButton(tr("Go to that time"), pane);
+    m_actions->wrapForCard();
+    m_card->addPageButtons(m_actions);
+    // The Locks page then has the card and the menu of the problem, as after Show in the answer line.
+    connect(m_actions, &LockActionBar::showRequested, &answers, [this, &answers] {
+        if (const auto finding = m_shown.finding; finding && finding->problem && finding->problem->isCurrent())
+            answers.chooseProblem(*finding->problem);
+    });
+
+    auto* buttons = new QWidget(this);
+    m_visit = new QPushButton(tr("Go to that time"), buttons);
     m_visit->setObjectName(QStringLiteral("visitIncident"));
     m_visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
     connect(m_visit, &QPushButton::clicked, this, [this] {
@@ -238,7 +250,7 @@ QWidget* IncidentsPage::buildListPane()
             Q_EMIT momentWanted(m_shown.finding->incident->lastSeenMs);
     });
 
-    m_unfold = new QPushButton(tr("List each repetition"), pane);
+    m_unfold = new QPushButton(tr("List each repetition"), buttons);
     m_unfold->setObjectName(QStringLiteral("unfoldRepetitions"));
     connect(m_unfold, &QPushButton::clicked, this, [this] {
         m_unfolded += m_shown.id;
@@ -246,12 +258,17 @@ QWidget* IncidentsPage::buildListPane()
         showList();
     });
 
-    auto* buttons = new QWidget(pane);
+    // These two appear by themselves, so they stand where they move no other button.
     auto* row = new WrapLayout(buttons, { controlSpacing, controlSpacing });
-    for (QWidget* part : std::initializer_list<QWidget*> { m_actions, m_visit, m_unfold })
-        row->addWidget(part);
-    // The buttons are at the top, because messages cover the bottom of the page.
-    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 3 }, { m_steps, 1 } });
+    row->addWidget(m_visit);
+    row->addWidget(m_unfold);
+    m_card->notes()->addWidget(buttons);
+}
+
+QWidget* IncidentsPage::buildListPane()
+{
+    auto* pane = new QWidget(this);
+    addParts(flushLayout<QVBoxLayout>(pane), { { m_list, 3 }, { m_steps, 1 }, boxStretch() });
     return pane;
 }
 

@@ -22,6 +22,7 @@ class IncidentItem;
 class LiveCard;
 class LockActionBar;
 class MessageStrip;
+class ProblemList;
 class ProblemWatch;
 class Session;
 class Settings;
@@ -36,7 +37,7 @@ class IncidentsPage final : public QWidget {
 public:
     /// An empty `auditFile` is the default location. The references outlive the page.
     IncidentsPage(QString auditFile, const Session& session, Settings& settings, AlertControl& alerts,
-        TimelineKeeper& timeline, QWidget* parent);
+        TimelineKeeper& timeline, ProblemList& answers, QWidget* parent);
 
     /// Empty: there is no recording. `isRecorded`: new incidents are added to it. The page also lists what diagnoses
     /// have found for `specs`, if there are any.
@@ -61,6 +62,7 @@ private:
     void buildList();
     [[nodiscard]] QWidget* buildListPane();
     void buildCard(AlertControl& alerts);
+    void buildEntryButtons(ProblemList& answers);
     [[nodiscard]] TimelineExport* buildExport();
     void showRead();
     void showList();

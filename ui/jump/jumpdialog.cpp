@@ -5,6 +5,7 @@
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "connections/locklink.h"
 
 #include <QHeaderView>
@@ -70,6 +71,7 @@ JumpDialog::JumpDialog(QList<JumpPlace> places, QList<JumpTab> tabs, QWidget* pa
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(2, QHeaderView::ResizeToContents);
+    markShortenedColumns(m_list, { 1 }); // a description or an address
 
     addParts(new QVBoxLayout(this), { m_edit, { m_list, 1 } });
     resize(jumpSize.boundedTo(parent ? parent->window()->size() : jumpSize));

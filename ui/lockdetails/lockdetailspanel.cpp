@@ -13,6 +13,7 @@
 #include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "common/widgets/wraplayout.h"
 #include "lockdetails/lockfacts.h"
@@ -171,6 +172,7 @@ QWidget* LockDetailsPanel::buildHistory()
     view->horizontalHeader()->resizeSection(
         int(ActivityColumn::Time), view->fontMetrics().horizontalAdvance(QStringLiteral("00:00:00.000000")));
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
+    markShortenedColumns(view, { int(ActivityColumn::Event) });
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
     QLabel* none = textLabel(tr("No events since Lockscope started watching."));

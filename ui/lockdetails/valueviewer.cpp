@@ -11,6 +11,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "lockdetails/hextext.h"
 
@@ -118,6 +119,7 @@ void ValueViewer::buildPages(QVBoxLayout* layout)
     m_elements->setAccessibleName(tr("Elements"));
     m_elements->setEditTriggers(QAbstractItemView::NoEditTriggers);
     setUpTable(m_elements, 8);
+    markShortened(m_elements);
     m_elements->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_elements->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     for (QWidget* widget : std::initializer_list<QWidget*> { m_nothing, m_string, m_elements })

@@ -22,7 +22,7 @@ EmptyText withoutConnection(const WatchStatus& status)
         if (status.wasReached())
             return { QCoreApplication::translate("lockscope::EmptyText", "Connection lost. Reconnecting…"), {} };
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks to show yet"),
-            QCoreApplication::translate("lockscope::EmptyText", "Connect to another server, or try the demo.") };
+            QCoreApplication::translate("lockscope::EmptyText", "Connect to another server, or try the sandbox.") };
     case LinkState::Ready:
     case LinkState::Closed:
         break;
@@ -69,7 +69,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (sandbox)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
             QCoreApplication::translate("lockscope::EmptyText",
-                "This demo is available only in this window. Use Acquire (Ctrl+N) to create a lock.") };
+                "This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.") };
     QString detail = QCoreApplication::translate("lockscope::EmptyText",
         "The scan is complete. To search for locks with unusual names, use “Discover key patterns”.");
     if (status.possible > 0)

@@ -6,6 +6,7 @@
 #include "common/clipboard.h"
 #include "common/style/motion.h"
 #include "common/style/stylemetrics.h"
+#include "common/widgets/shortening.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/evenrowheader.h"
 #include "locktable/familydelegate.h"
@@ -128,6 +129,8 @@ void LockTableView::Private::setUpView()
     q->setItemDelegateForColumn(int(LockColumn::State), new StateDelegate(q));
     q->setItemDelegateForColumn(int(LockColumn::Family), new FamilyDelegate(q));
     q->setItemDelegateForColumn(int(LockColumn::Remaining), new CountdownDelegate(q));
+    markShortenedColumns(
+        q, { int(LockColumn::Key), int(LockColumn::Owner), int(LockColumn::Token), int(LockColumn::Node) });
     q->setSelectionBehavior(QAbstractItemView::SelectRows);
     q->setSelectionMode(QAbstractItemView::ExtendedSelection);
     q->setEditTriggers(QAbstractItemView::NoEditTriggers);

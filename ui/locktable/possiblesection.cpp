@@ -6,6 +6,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/separatorline.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "locktable/possiblemodel.h"
 #include "table/possiblelist.h"
@@ -61,6 +62,7 @@ void PossibleSection::setUpRows()
     m_rows->setColumnWidth(PossibleModel::Key, 36 * character);
     for (const int column : { PossibleModel::Database, PossibleModel::Ttl, PossibleModel::Idle })
         m_rows->setColumnWidth(column, 17 * character);
+    fitColumnsToText(m_rows, { PossibleModel::Key, PossibleModel::Doubt });
 
     m_rows->setContextMenuPolicy(Qt::ActionsContextMenu);
     addRowAction(tr("Show details"), std::nullopt);

@@ -10,6 +10,8 @@
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/plaindialog.h"
+#include "operations/releasetext.h"
+#include "problemlines/releaseoutcome.h"
 
 #include <QSet>
 #include <QTimer>
@@ -135,6 +137,7 @@ void ForceReleaseController::select(QList<LockRecord> locks, const LockFilter& f
     m_selection = ReleaseSelection::ofRows(locks, m_session.status(), filter, SystemClock::instance().now());
     m_selection.liftDefaultLimit();
     ++m_selectionNumber;
+    m_releasedCount = 0;
 }
 
 void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry)
@@ -203,6 +206,8 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
     connect(release, &LockRelease::acted, this,
         [this, isAttended, selection = m_selectionNumber](const QList<ForceReleaseResult>& results) {
             rememberTakenOver(results);
+            if (selection == m_selectionNumber)
+                m_releasedCount += std::ranges::count(results, ReleaseOutcome::Released, &ForceReleaseResult::outcome);
             Q_EMIT finished(results, selection);
             if (!isAttended())
                 Q_EMIT finishedUnattended(results);
@@ -238,6 +243,8 @@ void ForceReleaseController::closeAfterRelease(const LockRelease& release, Force
     m_report = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose, false);
     dialog->accept();
+    if (m_selection.count() > 1 || checkedOutcomes(release.review()).size() > 1)
+        return followClosedBatch(release);
 
     const auto resultOf = [&release] { return release.review().at(0).result; };
     connect(&release, &LockRelease::changed, this, [this, resultOf, tag = deploymentTagOf(*this)] {
@@ -246,6 +253,23 @@ void ForceReleaseController::closeAfterRelease(const LockRelease& release, Force
     });
     if (const std::optional<ForceReleaseResult> result = resultOf())
         Q_EMIT closedAfterRelease(*result);
+}
+
+void ForceReleaseController::followClosedBatch(const LockRelease& release)
+{
+    connect(&release, &LockRelease::changed, this,
+        [this, &release, tag = deploymentTagOf(*this), told = QSet<qsizetype>()]() mutable {
+            if (tag != deploymentTagOf(*this))
+                return;
+            for (qsizetype i = 0; i < release.review().count(); ++i) {
+                const std::optional<ForceReleaseResult>& result = release.review().at(i).result;
+                if (result && isReleaseInDoubt(*result) && !told.contains(i)) {
+                    told.insert(i);
+                    Q_EMIT followed(*result);
+                }
+            }
+        });
+    Q_EMIT closedAfterBatch(m_releasedCount);
 }
 
 void ForceReleaseController::showReport()

@@ -25,12 +25,15 @@ public:
     /// proven. The dialog proposes `reason`.
     void open(const QList<LockRecord>& locks, const LockFilter& filter = {}, const QString& reason = {});
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_dialog; }
-    void showReport(); ///< opens the dialog of the latest closedAfterRelease() again
+    void showReport(); ///< opens the dialog of the latest closedAfterRelease() or closedAfterBatch() again
 
 Q_SIGNALS:
     /// One lock was released with no warning or further step, so its dialog has closed.
     void closedAfterRelease(const lockscope::ForceReleaseResult& result);
-    /// The result of such a release has changed, usually because the next holder is known.
+    /// The same for a selection of several locks. `released` counts those of all its batches.
+    void closedAfterBatch(qsizetype released);
+    /// The result of one lock has changed since, usually because the next holder is known. Of several locks, only a
+    /// result that has come into doubt is reported.
     void followed(const lockscope::ForceReleaseResult& result);
     void refusalChanged(const QString& refusal);
     /// A release was answered, whoever looks at it. All batches of one selection have the same nonzero `selection`.
@@ -47,6 +50,7 @@ private:
     void switchTo(const LockRecord& lock);
     void listen(LockRelease* release, const QPointer<ForceReleaseDialog>& dialog);
     void closeAfterRelease(const LockRelease& release, ForceReleaseDialog* dialog);
+    void followClosedBatch(const LockRelease& release);
     void rememberTakenOver(const QList<ForceReleaseResult>& results);
     void updateRefusal();
 
@@ -58,6 +62,7 @@ private:
     QByteArray m_draftKey; ///< the first key of the dialog that was last canceled before it sent anything
     QString m_draftReason; ///< what had been typed there
     quint64 m_selectionNumber = 0;
+    qsizetype m_releasedCount = 0; ///< of the selection
     TakenOverLocks m_taken; // in this connection
     QString m_refusal;
 };

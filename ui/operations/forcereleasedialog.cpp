@@ -160,12 +160,12 @@ void ForceReleaseDialog::build(const Options& options)
     for (CautionBox* box : std::as_const(m_cautions))
         layout->addWidget(box);
     m_counters->setObjectName(QStringLiteral("counters"));
-    QBoxLayout* buttons = buildButtons();
-    addParts(layout, { m_written, m_counters, m_anyWarning, m_missing, m_form, m_progress, buttons });
+    m_buttons = buildButtons();
+    addParts(layout, { m_written, m_counters, m_anyWarning, m_missing, m_form, m_progress, m_buttons });
     orderTabs(layout);
 
     // The button keeps its place in the tab order, directly before the options that it opens.
-    buttons->insertWidget(0, m_more);
+    m_buttons->insertWidget(0, m_more);
     m_form->focusReason();
 }
 
@@ -173,10 +173,12 @@ void ForceReleaseDialog::build(const Options& options)
 QSize ForceReleaseDialog::sizeForOneLock(bool mayAskForCode) const
 {
     const int line = fontMetrics().height();
-    const int width = std::max(narrowReleaseDialogLines * line, layout()->totalMinimumSize().width());
+    const QMargins margins = layout()->contentsMargins();
+    const int missing = review().finished() ? 0 : m_form->widestMissing() + m_buttons->spacing();
+    const int buttons = m_buttons->minimumSize().grownBy(margins).width() + missing;
+    const int width = std::max({ narrowReleaseDialogLines * line, layout()->totalMinimumSize().width(), buttons });
     const int lateLines = mayAskForCode ? 3 : 0; // the row for the typed confirmation
 
-    const QMargins margins = layout()->contentsMargins();
     const int facts = m_area->widget()->layout()->totalHeightForWidth(width - margins.left() - margins.right());
     const int others
         = layout()->totalHeightForWidth(width) - std::max(m_area->sizeHint().height(), m_area->minimumHeight());
@@ -185,6 +187,9 @@ QSize ForceReleaseDialog::sizeForOneLock(bool mayAskForCode) const
 
 void ForceReleaseDialog::showAsReport()
 {
+    if (m_keepsSize)
+        return show();
+
     m_form->setHidden(review().finished());
     m_more->setChecked(false);
     m_area->setMinimumSize(0, 2 * fontMetrics().height());
@@ -430,7 +435,7 @@ void ForceReleaseDialog::refresh()
     if (m_release.step() == LockRelease::Step::Deciding || m_release.step() == LockRelease::Step::Checking)
         m_tally = ReleaseTally::of(review());
     if (m_list)
-        m_list->refresh(validity());
+        m_list->refresh(validity(), m_release.step() >= LockRelease::Step::Sending);
     refreshCard();
     const QSignalBlocker quiet(m_anyToken);
     m_anyToken->setChecked(review().anyToken());
@@ -456,14 +461,15 @@ void ForceReleaseDialog::refresh()
 
 bool ForceReleaseDialog::isReleasedPlainly() const
 {
-    if (m_keepsSize || !m_isSelectionComplete || m_release.step() != LockRelease::Step::Done)
+    if (m_leftCount > 0 || !m_isSelectionComplete || m_release.step() != LockRelease::Step::Done)
         return false;
 
     // The search for counters can still add a note.
     const bool hasFurtherStep = m_release.isSearchingCounters() || !m_counters->isHidden();
     const QList<ForceReleaseResult> results = checkedOutcomes(review());
-    return !hasFurtherStep && results.size() == 1
-        && isPlainRelease(results.constFirst(), review().isAccepted(ReleaseCaution::NoWayBack));
+    const auto isPlain = [isLossAccepted = review().isAccepted(ReleaseCaution::NoWayBack)](
+                             const ForceReleaseResult& result) { return isPlainRelease(result, isLossAccepted); };
+    return !hasFurtherStep && !results.isEmpty() && std::ranges::all_of(results, isPlain);
 }
 
 void ForceReleaseDialog::refreshOptions()
@@ -658,6 +664,8 @@ void ForceReleaseDialog::tick()
     m_card->tick();
     if (m_list)
         m_list->viewport()->update(); // TTLs count down, and a server that stops replying sends no signal
+    else
+        makeRoom(); // the card gains rows and lines as its evidence grows
     if (!m_release.isFollowing())
         return;
     const auto left

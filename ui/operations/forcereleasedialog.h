@@ -71,7 +71,7 @@ public:
     void showAsReport();
 
 Q_SIGNALS:
-    void releasedPlainly(); ///< at most once: the only lock was released, and the dialog has nothing more to say
+    void releasedPlainly(); ///< at most once: every checked lock was released, and the dialog has nothing more to say
     void nextBatchRequested();
     void otherLockChosen(const lockscope::LockRecord& lock); ///< to break the deadlock
 
@@ -139,6 +139,7 @@ private:
     QPushButton* m_stop;
     QPushButton* m_releaseButton;
     QPushButton* m_cancel;
+    QBoxLayout* m_buttons = nullptr;
     QTimer* m_timer;
     ReleaseTally m_tally; ///< as of the last refresh(), so that typing does not go through all locks
     QString m_refusal;

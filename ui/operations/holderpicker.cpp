@@ -5,6 +5,7 @@
 #include "common/locktext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "operations/release/releasereview.h"
@@ -26,6 +27,7 @@ HolderPicker::HolderPicker(QWidget* parent)
     m_all->setAccessibleName(tr("Select all holders"));
     m_list->setAccessibleName(tr("Holders"));
     m_list->setTextElideMode(Qt::ElideMiddle);
+    markShortened(m_list);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     addParts(flushLayout<QVBoxLayout>(this), { m_all, m_list });
     connect(m_list, &QListWidget::itemChanged, this, [this] { Q_EMIT selectionChanged(checkedTokens()); });

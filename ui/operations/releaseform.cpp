@@ -10,6 +10,8 @@
 #include <QGridLayout>
 #include <QLabel>
 
+#include <algorithm>
+
 namespace lockscope {
 
 ReleaseForm::ReleaseForm(const LockRelease::Order& order, bool isBatch, bool isProduction, QWidget* parent)
@@ -133,6 +135,14 @@ QString ReleaseForm::missing() const
     if (isConfirmed())
         return {};
     return m_challenge.kind() == ReleaseChallenge::Kind::Count ? tr("Type the count.") : tr("Type part of the key.");
+}
+
+int ReleaseForm::widestMissing() const
+{
+    int widest = 0;
+    for (const QString& text : { tr("Type a reason."), tr("Type the count."), tr("Type part of the key.") })
+        widest = std::max(widest, fontMetrics().size(0, text).width());
+    return widest;
 }
 
 void ReleaseForm::clearCode() { m_code->clear(); }

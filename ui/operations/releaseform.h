@@ -32,6 +32,7 @@ public:
     [[nodiscard]] bool isConfirmed() const; ///< the challenge is answered, or there is none
     /// What the operator must still type, as a short sentence; empty if nothing.
     [[nodiscard]] QString missing() const;
+    [[nodiscard]] int widestMissing() const; ///< of all that missing() can say, in pixels
 
 Q_SIGNALS:
     void changed(); ///< the reason or the code

@@ -6,6 +6,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
 #include "locks/status/coverage.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
@@ -13,11 +14,14 @@
 #include <QLabel>
 #include <QRadioButton>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
 constexpr int longestHeadingKey = 40;
+constexpr int widestDeadlockExit = 680; // pixels; very long names must not widen the dialog beyond the screen
 
 /// The heading asks until the action was sent, and then only names the lock.
 QString releaseQuestionText(const ReleaseReview& review)
@@ -103,7 +107,9 @@ void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseR
     auto* layout = flushLayout<QVBoxLayout>(m_exits);
     for (const DeadlockExit& choice : exits) {
         auto* button = new QRadioButton(QString(choice.effect).replace(u'&', QStringLiteral("&&")), m_exits);
-        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // long names must not widen the dialog
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        button->setMinimumWidth(std::min(button->sizeHint().width(), widestDeadlockExit));
+        button->setToolTip(plainTip(choice.effect));
         button->setChecked(choice.lock->id == review.at(0).seen.id);
         if (!button->isChecked())
             connect(

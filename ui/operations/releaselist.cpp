@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaselist.h"
 
+#include "assessment/holdertext.h"
 #include "common/style/characterwidth.h"
+#include "common/style/stylemetrics.h"
+#include "common/widgets/shortening.h"
 
 #include <QHeaderView>
 #include <QScrollBar>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -12,6 +17,15 @@ namespace {
 
 constexpr int fewestReleaseRows = 3;
 constexpr qsizetype mostExpandedLocks = 10;
+
+/// A holder's state changes while the dialog is open, and must not move the other columns.
+int widestLivenessCell(const QFontMetrics& metrics)
+{
+    int widest = 0;
+    for (const Liveness state : { Liveness::Unknown, Liveness::Alive, Liveness::Silent, Liveness::Gone })
+        widest = std::max(widest, metrics.horizontalAdvance(livenessWord(state)));
+    return widest + 2 * controlSpacing;
+}
 
 } // namespace
 
@@ -28,9 +42,12 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     // Widths that follow the contents would measure every row at each change.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
-    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Holder, 14), std::pair(Token, 42),
-             std::pair(Remaining, 13), std::pair(Waiting, 8), std::pair(State, 38) })
+    for (const auto& [column, characters] :
+        { std::pair(Database, 5), std::pair(Remaining, 18), std::pair(Waiting, 8), std::pair(State, 38) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
+    header()->resizeSection(Holder, widestLivenessCell(fontMetrics()));
+    header()->setSectionResizeMode(Token, QHeaderView::Stretch);
+    m_fitter = fitColumnsToText(this, { Name, Token });
     setColumnHidden(Database, !review.at(0).namesDatabase);
 
     // Expanded holders must not push other holders out of view.
@@ -68,10 +85,14 @@ void ReleaseList::restorePlace()
     verticalScrollBar()->setValue(m_scrolled);
 }
 
-void ReleaseList::refresh(Milliseconds validity)
+void ReleaseList::refresh(Milliseconds validity, bool isSent)
 {
+    m_model->setSent(isSent);
     m_model->refresh(validity);
-    setColumnHidden(ReleaseListModel::Waiting, !m_model->knowsWaiters());
+    setColumnHidden(ReleaseListModel::State, !isSent);
+    setColumnHidden(ReleaseListModel::Remaining, isSent);
+    setColumnHidden(ReleaseListModel::Waiting, isSent || !m_model->knowsWaiters());
+    m_fitter->fitSoon();
     viewport()->update();
 }
 

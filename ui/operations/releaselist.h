@@ -7,6 +7,8 @@
 
 namespace lockscope {
 
+class ColumnFitter;
+
 /// The locks of a batch by holder, each with a check box, and later with its result. GUI thread.
 class ReleaseList final : public QTreeView {
     Q_OBJECT
@@ -15,8 +17,9 @@ public:
     ReleaseList(const ReleaseReview& review, const NextHolders* names, QWidget* parent);
 
     [[nodiscard]] ReleaseListModel& locks() const { return *m_model; }
-    /// Call after the review has changed. `validity` is from readValidity().
-    void refresh(Milliseconds validity);
+    /// Call after the review has changed. `validity` is from readValidity(). Only once the release `isSent` does
+    /// the list have a Status column.
+    void refresh(Milliseconds validity, bool isSent);
     /// The index in the review of the current lock; nothing while a holder's row is current.
     [[nodiscard]] std::optional<qsizetype> currentLock() const;
 
@@ -28,6 +31,7 @@ private:
     void restorePlace();
 
     ReleaseListModel* m_model;
+    ColumnFitter* m_fitter = nullptr;
     // While the locks are regrouped. A holder's row is known by its first lock.
     QList<qsizetype> m_expandedLocks;
     qsizetype m_currentLock = -1;

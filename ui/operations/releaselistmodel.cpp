@@ -80,6 +80,29 @@ QString listedStateWord(const ReleaseReview& review, qsizetype lock, bool isStal
     return isRefused ? ReleaseListModel::tr("cannot be released") : lookWord(candidate, isStale);
 }
 
+/// Whether its check box and its holder's state do not tell what will become of the lock, and why.
+bool hasUnusualStatus(const ReleaseReview& review, qsizetype lock, bool isStale)
+{
+    const ReleaseCandidate& candidate = review.at(lock);
+    if (candidate.excluded) {
+        const ReleaseRisk risk = review.holders().riskAt(lock);
+        return risk == ReleaseRisk::Leader || risk == ReleaseRisk::PossibleLock;
+    }
+    if (candidate.look != ReleaseCandidate::Look::Same)
+        return candidate.look != ReleaseCandidate::Look::Pending;
+    return isStale || candidate.adopted || review.unconfirmedWriteAt(lock)
+        || review.forecast(lock).outcome == ReleaseOutcome::Refused;
+}
+
+/// A state that all `total` locks have needs no count.
+QString countedStatesText(const QMap<QString, qsizetype>& counts, qsizetype total)
+{
+    QStringList parts;
+    for (auto count = counts.cbegin(); count != counts.cend(); ++count)
+        parts += count.value() == total ? count.key() : QString(QLocale().toString(count.value()) + u' ' + count.key());
+    return parts.join(QStringLiteral(", "));
+}
+
 QString listedAftermathText(const ForceReleaseResult& result)
 {
     QString text;
@@ -146,6 +169,7 @@ void ReleaseListModel::refresh(Milliseconds validity)
 {
     m_validity = validity;
     m_progressTexts.clear();
+    m_unusualTexts.clear();
 
     const QList<HolderGroup>& groups = m_review.holders().groups();
     const bool hasSameRows = std::ranges::equal(m_groups, groups, {}, &HolderGroup::locks, &HolderGroup::locks);
@@ -199,9 +223,33 @@ QVariant ReleaseListModel::data(const QModelIndex& index, int role) const
 {
     if (!index.isValid())
         return {};
-    if (index.internalId() == 0)
-        return holderData(m_groups.at(index.row()), Column(index.column()), role);
-    return lockData(locksAt(index).constFirst(), Column(index.column()), role);
+    const auto column = Column(index.column());
+    const QVariant value = index.internalId() == 0 ? holderData(m_groups.at(index.row()), column, role)
+                                                   : lockData(locksAt(index).constFirst(), column, role);
+    const QString status
+        = column == Token && role == Qt::DisplayRole && !m_isSent ? unusualStatusText(index) : QString();
+    return status.isEmpty() ? value : QVariant(QString(status + u" · " + value.toString()));
+}
+
+QString ReleaseListModel::unusualStatusText(const QModelIndex& index) const
+{
+    const QList<qsizetype> locks = locksAt(index);
+    const auto known = m_unusualTexts.constFind(locks.constFirst());
+    if (locks.size() > 1 && known != m_unusualTexts.cend())
+        return *known;
+
+    const SteadyTime now = SystemClock::instance().now();
+    QMap<QString, qsizetype> counts;
+    for (const qsizetype lock : locks) {
+        const bool isStale = isUnconfirmed(m_review.at(lock), now, m_validity);
+        if (hasUnusualStatus(m_review, lock, isStale))
+            ++counts[listedStateWord(m_review, lock, isStale)];
+    }
+
+    const QString text = countedStatesText(counts, locks.size());
+    if (locks.size() > 1)
+        m_unusualTexts.insert(locks.constFirst(), text);
+    return text;
 }
 
 QVariant ReleaseListModel::holderData(const HolderGroup& group, Column column, int role) const
@@ -240,10 +288,7 @@ QString ReleaseListModel::holderProgressText(const HolderGroup& group) const
     for (const qsizetype lock : group.locks)
         ++counts[listedStateWord(m_review, lock, isUnconfirmed(m_review.at(lock), now, m_validity))];
 
-    QStringList parts;
-    for (auto count = counts.cbegin(); count != counts.cend(); ++count)
-        parts += counts.size() == 1 ? count.key() : QString(QLocale().toString(count.value()) + u' ' + count.key());
-    text = parts.join(QStringLiteral(", "));
+    text = countedStatesText(counts, group.locks.size());
     return text;
 }
 

@@ -24,6 +24,8 @@ public:
     /// readValidity().
     void refresh(Milliseconds validity);
     void setEditable(bool isEditable) { m_isEditable = isEditable; }
+    /// Until then the Status column is hidden, so the evidence begins with any status that a check box does not imply.
+    void setSent(bool isSent) { m_isSent = isSent; }
     [[nodiscard]] bool knowsWaiters() const { return m_knowsWaiters; }
     [[nodiscard]] QModelIndex indexOfLock(qsizetype lock, Column column = Name) const;
     /// The indexes in the review of the row's lock, or of all locks of the row's holder.
@@ -46,13 +48,16 @@ private:
     [[nodiscard]] QVariant lockData(qsizetype lock, Column column, int role) const;
     [[nodiscard]] QString lockText(qsizetype lock, Column column) const;
     [[nodiscard]] QString holderProgressText(const HolderGroup& group) const;
+    [[nodiscard]] QString unusualStatusText(const QModelIndex& index) const;
 
     const ReleaseReview& m_review;
     const NextHolders* m_names;
     QList<HolderGroup> m_groups; ///< as of the last refresh()
     Milliseconds m_validity = usualReadValidity;
     mutable QHash<qsizetype, QString> m_progressTexts; ///< by the first lock of a group, until the next refresh()
+    mutable QHash<qsizetype, QString> m_unusualTexts; ///< like m_progressTexts
     bool m_isEditable = true;
+    bool m_isSent = false;
     bool m_knowsWaiters = false;
 };
 

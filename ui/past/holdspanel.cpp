@@ -11,6 +11,7 @@
 #include "common/widgets/listkeys.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "past/pasttext.h"
@@ -192,6 +193,9 @@ void HoldsPanel::fitColumns()
         return header->sectionSize(column);
     };
     const bool isHolds = m_laidOutForm == HistoryModel::Form::Holds;
+    markShortenedColumns(m_view,
+        isHolds ? QList<int> { HistoryModel::Key, HistoryModel::Holder, HistoryModel::Token, HistoryModel::Events }
+                : QList<int> { HistoryModel::Name });
     const bool showsToken = width >= digit * ((m_query.key ? 90 : 115) + (m_model->hasEvents() ? 40 : 0));
     header->setSectionHidden(HistoryModel::Key, isHolds && m_query.key);
     header->setSectionHidden(HistoryModel::Token, isHolds && !showsToken);

@@ -7,6 +7,7 @@
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "deployment/traceflow.h"
 #include "problems/answerpaint.h"
 #include "problems/problemlist.h"
@@ -55,10 +56,9 @@ AnswerLine::AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent)
     build();
 
     connect(&entries, &ProblemList::refreshed, this, &AnswerLine::refresh);
-    connect(&entries, &ProblemList::finished, this, &AnswerLine::closeEntries);
     connect(m_show, &QPushButton::clicked, this, [this] { m_entries.showLine(0); });
     connect(m_diagnose, &QPushButton::clicked, &entries, &ProblemList::diagnoseRequested);
-    connect(m_more, &QToolButton::clicked, this, [this] { m_entries.isVisible() ? closeEntries() : openEntries(); });
+    connect(m_more, &QToolButton::clicked, &entries, &ProblemList::timelineRequested);
 
     connect(&flow, &TraceFlow::changed, this, &AnswerLine::refreshTrace);
     connect(&flow, &TraceFlow::reportChanged, this, &AnswerLine::refreshTrace);
@@ -77,10 +77,12 @@ void AnswerLine::build()
     m_title->setTextFormat(Qt::PlainText);
     makeBold(m_title);
     m_sentence->setObjectName(QStringLiteral("answerSentence"));
+    markShortened(m_sentence); // it names keys
     m_sentence->setSizePolicy(m_title->sizePolicy()); // so that both have one baseline
     m_more->setObjectName(QStringLiteral("moreAnswers"));
     m_more->setAutoRaise(true);
-    m_more->setFocusPolicy(Qt::TabFocus); // a click must not take the focus from the open list
+    m_more->setFocusPolicy(Qt::TabFocus);
+    m_more->setToolTip(tr("Show all findings on the Incidents page"));
     m_show->setObjectName(QStringLiteral("showAnswer"));
     m_progress->setObjectName(QStringLiteral("traceProgress"));
     m_stop->setObjectName(QStringLiteral("stopTrace"));
@@ -129,28 +131,26 @@ void AnswerLine::refresh()
 
 void AnswerLine::refreshMore()
 {
-    const int others = m_entries.otherCount();
+    const int others = m_entries.count() - 1;
     Tone worst = Tone::Neutral;
     for (int i = 1; i < m_entries.count(); ++i) {
         if (const Tone tone = m_entries.line(i)->tone(); tone >= Tone::Warning)
             worst = std::max(worst, tone);
     }
 
-    if (others <= 0 && (m_more->hasFocus() || m_entries.isVisible()))
-        closeEntries();
+    if (others <= 0 && m_more->hasFocus())
+        setFocus(Qt::OtherFocusReason);
     const QString count = tr("%Ln more", "findings", std::max(others, 0));
-    m_more->setText(count + u" \u25be");
+    m_more->setText(count);
 
-    // The button has room for two digits, so that its neighbors stay in place.
+    // The button has room for at least two digits, so that its neighbors stay in place.
     const auto widthOf = [this](const QString& text) { return m_more->fontMetrics().size(0, text).width(); };
     const int padding = m_more->sizeHint().width() - widthOf(m_more->text());
-    m_more->setFixedWidth(widthOf(tr("%Ln more", "findings", 99) + u" \u25be") + padding);
+    m_more->setFixedWidth(widthOf(tr("%Ln more", "findings", std::max(others, 99))) + padding);
 
     m_more->setAccessibleName(count);
     m_more->setVisible(others > 0);
     setAnswerColor(*m_more, QPalette::ButtonText, currentColors().tone(worst));
-    if (m_entries.isVisible())
-        placeEntries();
 }
 
 void AnswerLine::refreshTrace()
@@ -179,27 +179,6 @@ void AnswerLine::chooseFirst()
     m_entries.choose(0);
 }
 
-void AnswerLine::openEntries()
-{
-    placeEntries();
-    m_entries.show();
-    m_entries.raise();
-    m_entries.setFocus(Qt::MouseFocusReason); // any other reason would make a line current
-}
-
-void AnswerLine::closeEntries()
-{
-    if (m_entries.hasFocus() || m_more->hasFocus())
-        setFocus(Qt::OtherFocusReason);
-    m_entries.hide();
-}
-
-void AnswerLine::placeEntries()
-{
-    const int top = geometry().bottom() + 1;
-    m_entries.setGeometry(x(), top, width(), std::min(m_entries.sizeHint().height(), parentWidget()->height() - top));
-}
-
 bool AnswerLine::event(QEvent* event)
 {
     switch (event->type()) {
@@ -207,17 +186,9 @@ bool AnswerLine::event(QEvent* event)
     case QEvent::Leave:
         m_entries.setAimedAt(event->type() == QEvent::Enter);
         break;
-    case QEvent::Move:
-    case QEvent::Resize:
-        if (m_entries.isVisible())
-            placeEntries();
-        break;
     case QEvent::Show:
     case QEvent::PaletteChange:
         QMetaObject::invokeMethod(this, &AnswerLine::refresh, Qt::QueuedConnection);
-        break;
-    case QEvent::HideToParent:
-        m_entries.hide();
         break;
     default:
         break;
@@ -243,8 +214,7 @@ void AnswerLine::keyPressEvent(QKeyEvent* event)
 {
     const int key = event->key();
     if (key == Qt::Key_Down && m_entries.count() > 1) {
-        openEntries();
-        m_entries.choose(1);
+        Q_EMIT m_entries.timelineRequested();
     } else if (key == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier) {
         m_entries.requestMenu(0, mapToGlobal(rect().bottomLeft()));
     } else if (hasFocus() && (key == Qt::Key_Return || key == Qt::Key_Enter)) {

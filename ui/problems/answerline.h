@@ -15,13 +15,13 @@ class ElidedLabel;
 class ProblemList;
 class TraceFlow;
 
-/// The line above the lock list: the worst entry of a ProblemList, the number of the others, and the progress of a
+/// The line above the lock list: the worst entry of a ProblemList, a link to the others, and the progress of a
 /// trace. Its height depends only on the font. A screen reader is told when it states something else. GUI thread.
 class AnswerLine final : public QWidget {
     Q_OBJECT
 
 public:
-    /// `entries` must get the same parent as the line, and opens over their siblings. `flow` outlives the line.
+    /// `entries` and `flow` outlive the line's last event.
     AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent);
 
     /// Takes the keyboard focus, and selects the locks of the first entry.
@@ -42,9 +42,6 @@ private:
     void refresh();
     void refreshMore();
     void refreshTrace();
-    void openEntries();
-    void closeEntries();
-    void placeEntries();
 
     ProblemList& m_entries;
     TraceFlow& m_flow;

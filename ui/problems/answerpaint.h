@@ -8,7 +8,7 @@
 class QFontMetrics;
 class QPainter;
 
-// What the answer line and the entries below it have in common. Sizes are in pixels. GUI thread.
+// The look of the answer line. Sizes are in pixels. GUI thread.
 namespace lockscope {
 
 inline constexpr int answerMargin = 12;

@@ -4,8 +4,9 @@
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/urgencytone.h"
-#include "common/widgets/plaintip.h"
 #include "problems/problemsubject.h"
+
+#include <QCoreApplication>
 
 namespace lockscope {
 
@@ -84,20 +85,6 @@ void ProblemLine::setEntry(const AnswerEntry& latest, qint64 goneAtMs)
     AnswerEntry::operator=(latest);
     m_goneAtMs = goneAtMs;
     isOutdated = goneAtMs != 0;
-}
-
-QVariant ProblemLine::data(int role) const
-{
-    switch (role) {
-    case Qt::DisplayRole:
-        return cells().sentence;
-    case Qt::AccessibleTextRole:
-        return cells().explanation;
-    case Qt::ToolTipRole:
-        return plainTip(cells().explanation);
-    default:
-        return {};
-    }
 }
 
 } // namespace lockscope

@@ -6,8 +6,6 @@
 #include "problemlines/answerentries.h"
 #include "problemlines/problemcells.h"
 
-#include <QListWidgetItem>
-
 namespace lockscope {
 
 /// What all lines of a ProblemList depend on besides their rows. The references outlive the list.
@@ -20,7 +18,7 @@ struct ProblemLineSetting {
 };
 
 /// One entry of a ProblemList. Its cells are made on demand, so a line that is not on screen costs nothing. GUI thread.
-class ProblemLine final : public QListWidgetItem, public AnswerEntry {
+class ProblemLine final : public AnswerEntry {
 public:
     /// `setting` outlives it.
     explicit ProblemLine(const ProblemLineSetting& setting)
@@ -40,8 +38,6 @@ public:
     [[nodiscard]] qint64 goneAtMs() const { return m_goneAtMs; }
     /// Call it after the setting or presentation mode has changed.
     void forgetCells() { m_cells.reset(); }
-
-    [[nodiscard]] QVariant data(int role) const override;
 
     bool isOutdated = false; ///< the entry is gone, and the line stays only because lines must not move now
 

@@ -12,6 +12,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "connections/locklink.h"
 #include "tab/mainmenu.h"
@@ -50,6 +51,7 @@ QWidget* overviewSection(const QString& title, QTreeWidget* list)
     list->header()->setMinimumSectionSize(72);
     list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    markShortenedColumns(list, { 0 });
     addParts(flushLayout<QVBoxLayout>(section), { headingLabel(title, section), list });
     return section;
 }
@@ -133,6 +135,7 @@ OverviewPage::OverviewPage(
     followPresentation();
     fillDeployments();
     m_known->header()->setSectionResizeMode(2, QHeaderView::Stretch);
+    markShortenedColumns(m_known, { 0, 2 });
     fitOverviewSection(m_known);
 }
 
@@ -175,7 +178,7 @@ QWidget* OverviewPage::buildOpener()
     for (const auto& [id, text] : { std::pair(ActionId::Connect, tr("New connection…")),
              std::pair(ActionId::Connections, tr("Saved connections…")),
              std::pair(ActionId::OpenRecording, tr("Open recording…")),
-             std::pair(ActionId::TrySandbox, tr("Try the demo")) }) {
+             std::pair(ActionId::TrySandbox, tr("Try the sandbox")) }) {
         QAction* action = m_registry.action(id);
         auto* button = new QPushButton(
             id == ActionId::Connect ? themedIcon(QStringLiteral("add")) : action->icon(), text, opener);

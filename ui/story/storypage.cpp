@@ -18,6 +18,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/separatorline.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/taborder.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
@@ -123,6 +124,7 @@ QLayout* StoryPage::buildHeader()
     connect(back, &QPushButton::clicked, this, &QWidget::hide);
     makeBold(m_title);
     m_title->setElideMode(Qt::ElideMiddle);
+    markShortened(m_title);
     m_since->setAccessibleName(tr("Time"));
     m_since->setObjectName(QStringLiteral("storyPeriod"));
     // The periods of the Activity pane, in the order of ActivityPeriod.

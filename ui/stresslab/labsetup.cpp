@@ -467,8 +467,8 @@ Status LabSetup::check() const
             ErrorKind::Usage, tr("the main window is not connected to a server; connect first, or select a sandbox"));
     if (isCurrent && m_connection.servers.first().topology == Topology::Sandbox)
         return fail(ErrorKind::Usage,
-            tr("the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox "
-               "options instead"));
+            tr("the stress lab cannot use this tab's sandbox; select one of the Sandbox options, which start their own "
+               "servers"));
 
     // The core's message names an option of the CLI.
     const StressConfig chosen = config();

@@ -9,6 +9,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "errors/errortext.h"
 #include "lab/like/stressliketext.h"
@@ -129,14 +130,16 @@ RunView::RunView(QWidget* parent)
     below->setStretchFactor(1, 2);
 
     auto* metrics = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(metrics, 10), { m_figures, buildPlots() });
+    m_foldedMetrics = addParts(flushLayout<QVBoxLayout>(metrics, 10), { buildPlots() });
+    m_openFigures = addParts(new QVBoxLayout, { m_figures });
     m_metrics = foldSection(m_metricsFold, tr("Throughput and latency"), metrics);
 
     flushLayout<QVBoxLayout>(m_ttls, 6);
     addParts(flushLayout<QVBoxLayout>(m_load, 8),
         { m_buttons, foldSection(m_clientsFold, tr("Clients and violations"), below) });
     addParts(paddedLayout<QVBoxLayout>(this, { 0, paneMargin, 0, 0 }, 8),
-        { m_verdict, m_ttls, m_checks, m_program, m_load, m_checks->passedSection(), m_metrics, boxStretch(1) });
+        { m_verdict, m_ttls, m_checks, m_program, m_openFigures, m_load, m_checks->passedSection(), m_metrics,
+            boxStretch(1) });
     wire();
 }
 
@@ -188,6 +191,7 @@ QWidget* RunView::buildViolations()
             std::pair(ViolationColumn::Cause, 18), std::pair(ViolationColumn::Clients, 10) })
         header->resizeSection(int(column), character * characters);
     header->setStretchLastSection(true);
+    fitColumnsToText(m_table, { int(ViolationColumn::Key) });
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* left = new QWidget;
     addParts(paddedLayout<QVBoxLayout>(left, { 0, tightMargin, 0, 0 }, 4),
@@ -245,6 +249,7 @@ void RunView::begin(const StressConfig& config, const LikePlan* like)
     m_ttls->hide();
     m_load->show();
     m_metrics->show();
+    placeFigures(like != nullptr);
     for (QToolButton* fold : { m_clientsFold, m_metricsFold })
         fold->setChecked(hasChosenLoad(config) && !like);
 
@@ -258,6 +263,15 @@ void RunView::begin(const StressConfig& config, const LikePlan* like)
         plot->clear();
     m_verdict->setToolTip({});
     m_verdict->showMessage(Tone::Info, tr("Preparing servers, connections and clients…"));
+}
+
+/// The throughput is part of a strategy's result. In the test of a live lock's timings, it only describes the method.
+void RunView::placeFigures(bool areFolded)
+{
+    for (QBoxLayout* place : { m_foldedMetrics, m_openFigures })
+        place->removeWidget(m_figures);
+    (areFolded ? m_foldedMetrics : m_openFigures)->insertWidget(0, m_figures);
+    m_figures->show();
 }
 
 void RunView::drawPlots(const std::vector<StressSample>& samples, const std::vector<FaultMark>& faults, qint64 elapsed)
@@ -347,6 +361,7 @@ void RunView::beginProgram(const ProgramConfig& config)
     m_ttls->hide();
     m_load->hide();
     m_metrics->hide();
+    m_figures->hide();
     m_verdict->setToolTip({});
     m_verdict->setSubject(testedCommandLine(config));
     show(ProgramReport(), false);

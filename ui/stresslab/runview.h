@@ -62,6 +62,7 @@ private:
     [[nodiscard]] QWidget* buildLanes();
     [[nodiscard]] QWidget* buildViolations();
     void wire();
+    void placeFigures(bool areFolded);
     void drawPlots(const std::vector<StressSample>& samples, const std::vector<FaultMark>& faults, qint64 elapsed);
     void setViolations(const std::vector<Violation>& violations, const std::vector<LaneScene>& scenes);
     void showVerdict(const StressProgress& progress);
@@ -97,6 +98,8 @@ private:
     QToolButton* m_clientsFold;
     QToolButton* m_metricsFold;
     QBoxLayout* m_plots = nullptr;
+    QBoxLayout* m_openFigures = nullptr;
+    QBoxLayout* m_foldedMetrics = nullptr;
     bool m_isOver = false;
 };
 

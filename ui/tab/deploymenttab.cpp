@@ -222,7 +222,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     m_story
         = new StoryControl(context, *m_table, m_details->subject(), *m_past, *activity->pane(), m_monitor->sampler());
     m_locksPage = new LocksPage(context,
-        { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), details()->takeHeading(),
+        { m_monitor->answer(), filterBar(), m_monitor->strip(), view(), details(), details()->takeHeading(),
             m_table->holderHint(), m_table->possibleLocks(), m_story->results(), m_rows->menu(), m_rows->normalAction(),
             activity->pane() });
     connect(m_story, &StoryControl::activityWanted, m_locksPage, &LocksPage::expandActivity);
@@ -304,7 +304,6 @@ void DeploymentTab::orderFocus()
     qsizetype place = std::ranges::find_if(stops, isOnPage) - stops.begin();
     for (const QList<QWidget*> messages = tabStops(m_banners->layout()); QWidget * stop : messages)
         stops.insert(place++, stop);
-    stops.insert(stops.indexOf(filterBar()->searchBox()), m_monitor->problems());
 
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
@@ -372,6 +371,8 @@ void DeploymentTab::wireAlerts()
     connect(onFilter, &QAction::triggered, this, [this] { m_alerts->openRules(filterBar()->text().trimmed()); });
     connect(filterBar(), &FilterBar::filterChanged, this,
         [this, onFilter] { onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty()); });
+    connect(m_registry->action(ActionId::AlertRules), &QAction::triggered, this, [this] { m_alerts->openRules({}); });
+    connect(m_registry->action(ActionId::Silences), &QAction::triggered, this, [this] { m_alerts->openSilences({}); });
     const auto showAlert = [this](const QString& noticeId) {
         static_cast<IncidentsPage*>(m_pages->open(ActionId::ShowIncidents))->selectAlert(noticeId);
     };
@@ -452,7 +453,8 @@ void DeploymentTab::wireTimeline()
 
 QWidget* DeploymentTab::makeIncidentsPage()
 {
-    auto* page = new IncidentsPage(m_options.auditFile, *m_session, m_settings, *m_alerts, *m_timeline, this);
+    auto* page = new IncidentsPage(
+        m_options.auditFile, *m_session, m_settings, *m_alerts, *m_timeline, *m_monitor->problems(), this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
         page->setRecording(m_past->file(),
@@ -619,8 +621,8 @@ bool DeploymentTab::event(QEvent* event)
     }
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
-        && (view()->hasFocus() || m_monitor->answer()->hasFocus() || m_monitor->problems()->hasFocus())
-        && m_details->subject().summary().canRelease && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
+        && (view()->hasFocus() || m_monitor->answer()->hasFocus()) && m_details->subject().summary().canRelease
+        && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
         sendLockRequest(*m_table, LockRequest::Action::Release, m_details->subject().all());
         event->accept();
         return true;

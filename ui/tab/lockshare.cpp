@@ -70,7 +70,7 @@ void LockShare::copyLink(const LockRecord& lock)
     const QString link = linkTo(lock);
     if (link.isEmpty()) {
         m_notice.showMessage(
-            Tone::Info, tr("You cannot link to the demo, because its server stops when its tab closes."));
+            Tone::Info, tr("You cannot link to the sandbox, because its server stops when its tab closes."));
         return;
     }
     copyText(link);

@@ -67,7 +67,6 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     auto* layout = flushLayout<QVBoxLayout>(this, 0);
     layout->addLayout(buildToolBar());
     addParts(layout, { separatorLine(this), parts.answer });
-    parts.problems->setParent(this);
     buildGrouping();
     buildSplitters();
     parts.table->installEventFilter(this);

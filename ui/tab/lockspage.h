@@ -28,7 +28,6 @@ public:
         QWidget* answer;
         FilterBar* filter;
         QWidget* trends;
-        QWidget* problems; ///< opens over the list
         QTableView* table;
         QWidget* details;
         QWidget* verdict; ///< the heading of the details

@@ -53,7 +53,7 @@ QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& s
         lock->addMenu(shared.copy);
     }
     QMenu* tools = withActions(new QMenu(DeploymentTab::tr("&Tools"), owner), registry,
-        { { Id::FindLocks, Id::LockFamilies, Id::ShowAlerts } });
+        { { Id::FindLocks, Id::LockFamilies }, { Id::ShowAlerts, Id::AlertRules, Id::Silences } });
     QMenu* help = withActions(
         new QMenu(DeploymentTab::tr("&Help"), owner), registry, { { Id::Manual, Id::Shortcuts }, { Id::About } });
     return { file, lock, makeViewMenu(registry, shared, owner), tools, help };

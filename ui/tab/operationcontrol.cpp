@@ -215,6 +215,7 @@ void OperationControl::wireUndo()
     auto* offer = new UndoOffer(m_context.session, m_context.window, this);
     m_message = new ReleaseMessage(*m_undo, m_context.notice, *offer, m_context.session, this);
     connect(m_forceRelease, &ForceReleaseController::closedAfterRelease, m_message, &ReleaseMessage::follow);
+    connect(m_forceRelease, &ForceReleaseController::closedAfterBatch, m_message, &ReleaseMessage::reportBatch);
     connect(m_forceRelease, &ForceReleaseController::followed, m_message, &ReleaseMessage::update);
     connect(m_message, &ReleaseMessage::reportRequested, m_forceRelease, &ForceReleaseController::showReport);
 

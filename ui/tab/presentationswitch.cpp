@@ -19,7 +19,8 @@ namespace {
 constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, ActionId::FindLocks,
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
     ActionId::Undo, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor,
-    ActionId::ShowStressLab, ActionId::AlertOnFilter, ActionId::ExportIncident };
+    ActionId::ShowStressLab, ActionId::AlertOnFilter, ActionId::AlertRules, ActionId::Silences,
+    ActionId::ExportIncident };
 
 } // namespace
 

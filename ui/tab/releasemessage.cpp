@@ -67,6 +67,7 @@ ReleaseMessage::ReleaseMessage(
     connect(&session.sentActs(), &SentActs::restored, this, &ReleaseMessage::noteRestored);
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_followed.reset();
+        m_batchCount = 0;
         refresh();
     });
 }
@@ -78,6 +79,7 @@ void ReleaseMessage::startRelease(const QList<ForceReleaseResult>& results)
         showResult(m_warnings, *earlier);
 
     m_releasedAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    m_batchCount = 0;
     m_isSeenByWatch = false;
     m_isRestored = false;
     if (!restorableLocks(results).isEmpty())
@@ -99,6 +101,12 @@ void ReleaseMessage::startRelease(const QList<ForceReleaseResult>& results)
 void ReleaseMessage::follow(const ForceReleaseResult& result)
 {
     m_followed = result;
+    refresh();
+}
+
+void ReleaseMessage::reportBatch(qsizetype released)
+{
+    m_batchCount = released;
     refresh();
 }
 
@@ -139,12 +147,16 @@ void ReleaseMessage::noteEvents(const std::vector<LockEvent>& events)
 
 void ReleaseMessage::noteRestored(const QList<qint64>& auditIds)
 {
+    m_batchCount = 0;
     m_isRestored = m_isRestored || (m_followed && auditIds.contains(m_followed->auditId));
     refresh();
 }
 
 void ReleaseMessage::refresh()
 {
+    if (m_batchCount > 0)
+        return showBatch();
+
     const auto isFollowed = [this](const RestorableLock& lock) { return lock.auditId == m_followed->auditId; };
     m_restore->setVisible(m_followed ? std::ranges::any_of(m_offer.locks(), isFollowed) : m_offer.hasLocks());
     m_report->setVisible(m_followed.has_value());
@@ -177,6 +189,22 @@ void ReleaseMessage::showResult(MessageStrip& strip, const ForceReleaseResult& r
         showChangedMessage(strip, Tone::Warning, tr("The old holder of %1 is back.").arg(key), next);
     else
         showChangedMessage(strip, Tone::Positive, tr("Released %1.").arg(key), next);
+}
+
+/// It replaces the dialog's result, so it counts all released locks, even those that can no longer be restored.
+void ReleaseMessage::showBatch()
+{
+    const bool canRestore = m_offer.hasLocks() && m_offeredAtMs == m_releasedAtMs;
+    m_restore->setVisible(canRestore);
+    m_report->show();
+    if (m_isClosed)
+        return;
+
+    showChangedMessage(m_strip, Tone::Positive,
+        tr("Force-released: %1.").arg(tr("%Ln locks", nullptr, int(m_batchCount))),
+        canRestore ? tr("You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.")
+                   : QString());
+    m_strip.setTime(m_releasedAtMs);
 }
 
 void ReleaseMessage::showOffer()

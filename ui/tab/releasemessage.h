@@ -30,6 +30,7 @@ public:
     /// Another action has these results, so the message stops following its lock.
     void startRelease(const QList<ForceReleaseResult>& results);
     void follow(const ForceReleaseResult& result);
+    void reportBatch(qsizetype released); ///< whose dialog has closed by itself
     void update(const ForceReleaseResult& result); ///< of a lock that is followed, or was
     void noteEvents(const std::vector<LockEvent>& events); ///< of the watch, which outlasts the search for a holder
 
@@ -40,6 +41,7 @@ private:
     void noteRestored(const QList<qint64>& auditIds);
     void refresh();
     void showOffer();
+    void showBatch();
     void showResult(MessageStrip& strip, const ForceReleaseResult& result) const;
 
     MessageStrip& m_strip;
@@ -50,6 +52,7 @@ private:
     QPushButton* m_report;
     QPushButton* m_restore;
     std::optional<ForceReleaseResult> m_followed;
+    qsizetype m_batchCount = 0; // of reportBatch(), until the next action or a restore
     qint64 m_releasedAtMs = 0; // wall clock
     qint64 m_offeredAtMs = 0; // of the latest action that could be undone
     bool m_isSeenByWatch = false; // the next holder of the followed lock

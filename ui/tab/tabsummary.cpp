@@ -32,7 +32,7 @@ QString nameOfTab(const ConnectionChoice& choice)
     if (!choice.savedName.isEmpty())
         return presentable(cleanLine(choice.savedName));
     if (choice.spec.topology == Topology::Sandbox)
-        return TabSummaryText::tr("Demo");
+        return TabSummaryText::tr("Sandbox");
     if (choice.spec.endpoints.isEmpty())
         return TabSummaryText::tr("New tab");
     QString name

@@ -6,6 +6,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "reports/diagnosis/lockclients.h"
 #include "reports/diagnosis/pagereport.h"
@@ -71,6 +72,7 @@ ClientTable::ClientTable(QWidget* parent)
     header->setMinimumSectionSize(fontMetrics().horizontalAdvance(u'0') * 8);
     header->setSectionResizeMode(QHeaderView::ResizeToContents);
     header->setSectionResizeMode(0, QHeaderView::Stretch);
+    markShortenedColumns(m_rows, { 0 });
     for (int column = 1; column < m_rows->columnCount(); ++column)
         m_rows->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
 

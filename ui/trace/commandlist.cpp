@@ -10,6 +10,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "reports/activityreport.h"
 
@@ -36,6 +37,7 @@ CommandList::CommandList(SessionTrace& trace, QWidget* parent)
     m_status->setMinimumHeight(2 * fontMetrics().lineSpacing()); // the list stays in place when the text wraps
     m_rows->setObjectName(QStringLiteral("keyCommands"));
     setUpList(m_rows, tr("Commands"), { tr("Time"), tr("Client"), tr("Result"), tr("Command") });
+    markShortenedColumns(m_rows, { 1, 3 }); // the client and the command
     m_rows->setAllColumnsShowFocus(true);
     m_rows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
 

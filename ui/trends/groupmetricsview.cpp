@@ -3,6 +3,7 @@
 
 #include "common/lockrequest.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "trends/activitychart.h"
 #include "trends/activitytext.h"
@@ -62,6 +63,7 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
 
     verticalHeader()->setMinimumSectionSize(fontMetrics().height());
     setUpTable(this);
+    markShortenedColumns(this, { int(MetricColumn::Group) });
     setSelectionMode(NoSelection);
     setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

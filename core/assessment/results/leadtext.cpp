@@ -406,6 +406,13 @@ QString answerText(const ProblemReport& report, const ProblemCounts& problems, c
     return sentences.join(u' ');
 }
 
+QString shortAnswerText(const ProblemReport& report, const ProblemCounts& problems)
+{
+    const bool hasCauseOfWaits = !leadingCauseText(explainedContention(report)).isEmpty();
+    const QString text = presentAnswerText(report, problems, hasCauseOfWaits);
+    return text.isEmpty() ? LeadWords::tr("No problem was proven, but clients had to wait.") : text;
+}
+
 QString unverifiedText(const ResultCounts& counts)
 {
     return LeadWords::tr(

@@ -30,6 +30,8 @@ struct LeadText {
 [[nodiscard]] QString answerText(const ProblemReport& report, const QString& slowdown = {});
 /// The same, but it counts only `problems`.
 [[nodiscard]] QString answerText(const ProblemReport& report, const ProblemCounts& problems, const QString& slowdown);
+/// The verdict alone, in one short sentence. It counts only `problems`.
+[[nodiscard]] QString shortAnswerText(const ProblemReport& report, const ProblemCounts& problems);
 /// `No problem was proven, but 2 of 21 lock groups could not be verified.`
 [[nodiscard]] QString unverifiedText(const ResultCounts& counts);
 /// `Lock groups: 17 worked normally, 1 could not be verified.` Empty if all groups have problems.

@@ -259,6 +259,11 @@ NotedDiagnosis TimelineNotes::addDiagnosis(Incident incident, qint64 fromMs, qin
         .currentProblems = report.counts().current,
         .isAllClear = answerOf(report) == Answer::Working && report.coverage.isComplete() };
 
+    // Only an all-clear needs the remark that it is incomplete.
+    const CheckOutcome outcome = incident.outcome();
+    const QString verdict = shortAnswerText(report, outcome.problems);
+    noted.verdict = answerOf(report) == Answer::Working ? outcome.qualified(verdict) : verdict;
+
     const CardContext context { .now = report.takenAt, .report = &report, .isForWindow = true };
     QStringList past;
     for (const std::vector<Problem>* problems : { &report.problems, &report.settled }) {

@@ -51,6 +51,7 @@ struct NotedDiagnosis {
     QByteArrayList keys {}; ///< that those name
     qsizetype currentProblems = 0; ///< the first of `problems`
     bool isAllClear = false;
+    QString verdict {}; ///< one line, without what `headline` says about slowdowns and totals
 };
 
 /// What the timeline needs of a watch, and no file has. It lasts as long as its window, and its memory is bounded.

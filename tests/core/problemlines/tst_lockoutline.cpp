@@ -95,7 +95,6 @@ private Q_SLOTS:
     void theAnswerIsGoodOnlyAfterACompleteAssessment();
     void theGreenLineEnds_data();
     void theGreenLineEnds();
-    void aHintStaysAmongTheOpenedEntries();
     void theWorstAnswerComesFirstAndNamesItsLock();
     void onlyAWholeReleaseIsPlain();
     void aBlockedGroupIsNotAlsoQuiet();
@@ -303,19 +302,6 @@ void LockOutlineTest::theGreenLineEnds()
     QVERIFY(!lineAfter(1s).isAllClear);
     diagnose();
     QVERIFY(lineAfter(1s).isAllClear);
-}
-
-void LockOutlineTest::aHintStaysAmongTheOpenedEntries()
-{
-    QList<AnswerEntry> entries(7, { AnswerRank::Warning });
-    entries += AnswerEntry { AnswerRank::WarningHint };
-    entries += AnswerEntry { AnswerRank::LeftOut };
-
-    const QList<AnswerEntry> opened = withTimelineLink(withHintsOpened(entries));
-    QCOMPARE(opened.size(), mostOpenedAnswers + 1);
-    QVERIFY(opened.at(3).rank == AnswerRank::Warning && opened.at(4).rank == AnswerRank::WarningHint);
-    QVERIFY(opened.last().note.target == AnswerNote::Target::Timeline);
-    QCOMPARE(withTimelineLink(entries.mid(0, 5)).size(), 5);
 }
 
 void LockOutlineTest::theWorstAnswerComesFirstAndNamesItsLock()

@@ -164,7 +164,7 @@ void RuleFormTest::editsKeepCommentsAndUnknownKeys()
                               "# pager\n[hook page]\ncommand = cat\n";
     const LiveWindow live(cliPath(), before);
     live.action(ActionId::ShowAlerts)->trigger();
-    live.part<QPushButton>("alertRules")->click();
+    live.action(ActionId::AlertRules)->trigger();
     type(live, "ruleFilter", u"lock:b"_s);
     live.part<QCheckBox>("ruleEnabled")->setChecked(false);
     live.part<QPushButton>("saveRules")->click();
@@ -176,7 +176,7 @@ void RuleFormTest::aDefaultRuleKeepsItsCondition()
 {
     const LiveWindow live(cliPath());
     live.action(ActionId::ShowAlerts)->trigger();
-    live.part<QPushButton>("alertRules")->click();
+    live.action(ActionId::AlertRules)->trigger();
     auto* choice = live.part<QComboBox>("ruleChoice");
     choice->setCurrentIndex(choice->findData(u"no-ttl"_s));
     type(live, "ruleFilter", u"lock:b"_s);
@@ -191,7 +191,7 @@ void RuleFormTest::anotherProgramsChangeIsNotOverwritten()
 {
     const LiveWindow live(cliPath());
     live.action(ActionId::ShowAlerts)->trigger();
-    live.part<QPushButton>("alertRules")->click();
+    live.action(ActionId::AlertRules)->trigger();
     live.part<QPushButton>("newRule")->click();
     QFile file(live.rulesFile());
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write("# theirs\n") > 0 && file.flush());
@@ -215,7 +215,7 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(details).contains(u"secret-host"), patienceMs);
     details.window()->resize(1280, 480);
     QTRY_COMPARE_WITH_TIMEOUT(bar->visibleRegion(), QRegion(bar->rect()), patienceMs);
-    QVERIFY(!details.isAncestorOf(bar)); // the details scroll
+    QVERIFY(details.isAncestorOf(bar));
     // The commands in the Export menu name the server.
     const auto copiedTexts = [page] {
         auto* menu = page->findChild<QMenu*>(u"timelineExport"_s);
@@ -234,7 +234,8 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     const QString shown = textsOf(*page) + copiedTexts();
     QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
         qPrintable(shown));
-    QVERIFY(!live.part<QWidget>("alertRules")->isVisible() && !live.part<QWidget>("silenceNotice")->isVisible());
+    QVERIFY(!live.action(ActionId::AlertRules)->isEnabled() && !live.action(ActionId::Silences)->isEnabled()
+        && !live.part<QWidget>("silenceNotice")->isVisible());
 }
 
 } // namespace lockscope

@@ -267,7 +267,7 @@ void WindowAlertsTest::rulesAreEditedWithAPreview()
     m_fixture->fake->put("lock:orders", "web-2:1", std::chrono::minutes(1));
     QTRY_VERIFY(m_fixture->window.model()->rowCount() > 0);
     showAlerts();
-    part<QPushButton>("alertRules")->click();
+    m_fixture->action(ActionId::AlertRules)->trigger();
     auto* editor = part<QPlainTextEdit>("ruleEditor");
     auto* preview = part<QTreeWidget>("rulePreview");
     auto* save = part<QPushButton>("saveRules");
@@ -291,7 +291,7 @@ void WindowAlertsTest::rulesAreEditedWithAPreview()
 void WindowAlertsTest::thePreviewKnowsNothingOfASilentServer()
 {
     showAlerts();
-    part<QPushButton>("alertRules")->click();
+    m_fixture->action(ActionId::AlertRules)->trigger();
     const QWidget* dialog = part<QPlainTextEdit>("ruleEditor")->window();
     const auto says = [dialog](const QString& text) {
         const QList<QLabel*> labels = dialog->findChildren<QLabel*>();

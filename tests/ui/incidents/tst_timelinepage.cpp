@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertrulesdialog.h"
+#include "alerts/silencesdialog.h"
 #include "card/cardview.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -58,7 +60,8 @@ private Q_SLOTS:
     void aRestartAndAnActionSurviveTheWindow();
     void aDiagnosisEndsWithItsResult();
     void aLaterProblemEndsTheMessageButNotTheResult();
-    void theLineOpensFiveEntriesAndLinksToTheTimeline();
+    void theLineLinksToAllItsEntries();
+    void theCardAndTheToolsMenuHaveTheActions();
 };
 
 void TimelinePageTest::whatHappenedSinceTheLastVisitIsMarked()
@@ -145,8 +148,9 @@ void TimelinePageTest::aDiagnosisEndsWithItsResult()
     const auto* message = live.part<MessageStrip>("diagnosisResult");
     QTRY_VERIFY_WITH_TIMEOUT(message->isVisible(), 8000); // sooner than without the final report
     QVERIFY2(message->text().startsWith(u"No problem was proven, but 1 of 2 lock group"), qPrintable(message->text()));
-    QVERIFY2(message->text().endsWith(u"with MONITOR.") && message->detail().contains(u"lock:mail"),
+    QVERIFY2(message->text().endsWith(u"could not be verified.") && message->detail().isEmpty(),
         qPrintable(message->text()));
+    QVERIFY(message->findChild<QLabel*>(u"messageTime"_s)->isVisible());
     QTRY_VERIFY2(!advisesDiagnosis(), qPrintable(spokenProblems(*live.window)));
     keepPicture(live.host->shell, u"diagnosis-result"_s);
 
@@ -154,7 +158,8 @@ void TimelinePageTest::aDiagnosisEndsWithItsResult()
     live.part<QPushButton>("showDiagnosis")->click();
     const auto* list = live.part<QTreeWidget>("incidents");
     QVERIFY(list->isVisible() && message->isHidden());
-    QCOMPARE(timelineRowText(list->currentItem()), QString(u"Diagnosis: " + headline));
+    QVERIFY(timelineRowText(list->currentItem()).startsWith(QString(u"Diagnosis: " + headline)));
+    QVERIFY(timelineRowText(list->currentItem()).endsWith(u"with MONITOR."));
     const LockCard card = live.part<QWidget>("incidentsPage")->findChild<CardView*>()->card();
     QCOMPARE(std::ranges::count(card.evidence, u"Lead"_s, &CardEvidence::label), 1);
     QVERIFY(card.evidence.first().text.startsWith(u"lock:mail – 1 of 1 hold"));
@@ -186,23 +191,43 @@ void TimelinePageTest::aLaterProblemEndsTheMessageButNotTheResult()
     QVERIFY(message->isHidden());
 }
 
-void TimelinePageTest::theLineOpensFiveEntriesAndLinksToTheTimeline()
+void TimelinePageTest::theLineLinksToAllItsEntries()
 {
     LiveWindow live(cliPath());
     QVERIFY(live.settle());
     for (const char* name : { "mail", "export", "import", "billing", "search", "report", "backup" })
         live.cli.ask({ "SET", "lock:" + QByteArray(name), timelineToken, "PX", "2000" });
     const ProblemList* entries = problemsOf(*live.window);
-    QTRY_COMPARE_WITH_TIMEOUT(entries->otherCount(), 6, timelinePatience);
-    QCOMPARE(entries->count(), 6);
+    QTRY_COMPARE_WITH_TIMEOUT(entries->count(), 7, timelinePatience);
 
-    const ProblemLine* link = entries->line(5);
-    QCOMPARE(link->note.target, AnswerNote::Target::Timeline);
-    lineRect(link);
-    keepPicture(live.host->shell, u"line-opened"_s);
-    clickLine(link);
+    auto* more = live.part<QAbstractButton>("moreAnswers");
+    QCOMPARE(more->text(), u"6 more"_s);
+    more->click();
     QCOMPARE(live.window->pages().current(), ActionId::ShowIncidents);
     QCOMPARE(timelineRowsWith(live.part<QTreeWidget>("incidents"), u"Expired: "_s).size(), 7);
+}
+
+void TimelinePageTest::theCardAndTheToolsMenuHaveTheActions()
+{
+    LiveWindow live(cliPath(), "[rule all]\nfilter = lock:*\n");
+    live.hold("lock:export", timelineToken);
+    const QTreeWidget* list = openTimeline(live);
+    QTRY_VERIFY_WITH_TIMEOUT(!findingRows(list).isEmpty(), timelinePatience);
+
+    const auto* page = live.part<QWidget>("incidentsPage");
+    const auto* card = page->findChild<CardView*>();
+    for (const QString& name : { u"showLocks"_s, u"historyOfLocks"_s })
+        QVERIFY(card->findChild<QWidget*>(name)->isVisible());
+    QVERIFY(!card->isAncestorOf(buttonIn(*page, u"Copy"_s)) && !card->isAncestorOf(buttonIn(*page, u"Export"_s)));
+    QVERIFY(!buttonIn(*page, u"Silences"_s) && !buttonIn(*page, u"Rules"_s));
+
+    const QList<QMenu*> menus = live.window->menus();
+    const QMenu* tools = *std::ranges::find(menus, u"&Tools"_s, &QMenu::title);
+    for (const ActionId id : { ActionId::AlertRules, ActionId::Silences }) {
+        QVERIFY(tools->actions().contains(live.action(id)));
+        live.action(id)->trigger();
+    }
+    QVERIFY(live.part<AlertRulesDialog>()->isVisible() && live.part<SilencesDialog>()->isVisible());
 }
 
 } // namespace lockscope

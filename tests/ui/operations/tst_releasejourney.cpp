@@ -18,6 +18,7 @@
 #include "ui/onscreen.h"
 #include "ui/tabinshell.h"
 
+#include <QApplication>
 #include <QComboBox>
 #include <QCryptographicHash>
 #include <QLineEdit>
@@ -34,6 +35,8 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void releasesInBatchesAndRestoresInOneStep();
+    void aCompleteBatchClosesItsDialogForUndo();
+    void anIncompleteBatchKeepsItsDialog();
     void reportsWhoReleasedAndClearsTheOffer();
     void theMessageNamesALateHolder_data();
     void theMessageNamesALateHolder();
@@ -134,6 +137,7 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     dialog()->findChild<QLineEdit*>()->setText(QStringLiteral("importer-2 crashed"));
     confirmBatch();
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("3"));
+    QVERIFY(dialog()->isVisible()); // it offers the next batch
     keepPicture(*dialog(), QStringLiteral("release-batch"));
     dialog()->findChild<QPushButton*>(QStringLiteral("nextBatch"))->click();
     QCOMPARE(dialog()->review().count(), 3);
@@ -141,7 +145,8 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     QVERIFY(!dialog()->findChild<QPushButton*>(QStringLiteral("nextBatch")));
     confirmBatch();
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
-    dialog()->close();
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isVisible(), patience);
+    QVERIFY2(offer()->text().startsWith(u"Force-released: 13 lock"), qPrintable(offer()->text()));
 
     m_cli->ask({ "SET", "lock:import:4", "importer-3:17:1" });
     buttonIn(*offer(), QStringLiteral("Restore"))->click();
@@ -156,6 +161,44 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("13"));
     QCOMPARE(m_cli->ask({ "MGET", "lock:import:4", "lock:import:12" }), QByteArray("importer-3:17:1 " + tokenOf(12)));
     QTRY_VERIFY_WITH_TIMEOUT(!offer()->isVisible(), patience); // the remaining lock has a new holder
+}
+
+void ReleaseJourneyTest::aCompleteBatchClosesItsDialogForUndo()
+{
+    putLocks(3);
+    openDialogForAll();
+    const auto* list = dialog()->findChild<ReleaseList*>();
+    QVERIFY(list->isColumnHidden(ReleaseListModel::State));
+    confirmBatch();
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isVisible(), patience);
+    QVERIFY2(offer()->text().startsWith(u"Force-released: 3 lock"), qPrintable(offer()->text()));
+
+    buttonIn(*offer(), QStringLiteral("Report"))->click();
+    QVERIFY(dialog()->isVisible() && !list->isColumnHidden(ReleaseListModel::State));
+    dialog()->reject();
+
+    m_window->activateWindow(); // there is no window manager
+    QTRY_COMPARE(QApplication::activeWindow(), m_window->window());
+    QTest::keyClick(m_window->view(), Qt::Key_Z, Qt::ControlModifier);
+    QVERIFY(m_window->findChild<BatchRestoreDialog*>());
+}
+
+void ReleaseJourneyTest::anIncompleteBatchKeepsItsDialog()
+{
+    putLocks(3);
+    openDialogForAll();
+    const auto* list = dialog()->findChild<ReleaseList*>();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), patience);
+
+    // Without a Status column, the row still says why it will be skipped.
+    m_cli->ask({ "SET", dialog()->review().at(1).seen.key, "importer-3:17:1" });
+    const auto evidence = [list] { return list->locks().indexOfLock(1, ReleaseListModel::Token).data().toString(); };
+    QTRY_VERIFY2_WITH_TIMEOUT(evidence().startsWith(u"holder changed"), qPrintable(evidence()), patience);
+    QVERIFY(list->isColumnHidden(ReleaseListModel::State));
+
+    confirmBatch();
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
+    QVERIFY(dialog()->isVisible() && !list->isColumnHidden(ReleaseListModel::State));
 }
 
 void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()

@@ -17,6 +17,7 @@
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
+#include "ui/timelinerows.h"
 #include "ui/windowfixture.h"
 
 #include <QAccessible>
@@ -212,10 +213,11 @@ private Q_SLOTS:
     void theMessageFollowsTheLock_data();
     void theMessageFollowsTheLock();
     void aScreenReaderIsToldTheAnswer();
-    void theOtherEntriesOpenOverTheList();
+    void moreOpensTheTimeline();
     void underThePointerOnlyAWorseEntryComesFirst();
-    void anOpenListHoldsStillAndTheSelectionFollows();
+    void theSelectionFollowsItsEntry();
     void aHintIsAnEntry();
+    void aHintBehindAProblemIsOnTheIncidentsPage();
     void lowMemoryAndEvictionsAreSaid();
     void noSuccessReplacesAnUnreadWarning();
     void theSearchFieldHasTheGroupingAndTheViews();
@@ -442,7 +444,7 @@ void AnswerLineTest::aScreenReaderIsToldTheAnswer()
     QVERIFY(answerOf(ui.window)->focusPolicy() & Qt::TabFocus);
 }
 
-void AnswerLineTest::theOtherEntriesOpenOverTheList()
+void AnswerLineTest::moreOpensTheTimeline()
 {
     const WindowFixture ui({ .locks = 0 });
     ui.shell.resize(1280, 720);
@@ -451,21 +453,26 @@ void AnswerLineTest::theOtherEntriesOpenOverTheList()
     QTRY_COMPARE_WITH_TIMEOUT(ui.window.summary().tally.problems, 3, answerPatience);
     QVERIFY(ui.settle() && QTest::qWaitForWindowActive(&ui.shell));
     const ProblemList* list = problemsOf(ui.window);
-    const auto* more = ui.window.findChild<QAbstractButton*>(u"moreAnswers"_s);
+    auto* more = ui.window.findChild<QAbstractButton*>(u"moreAnswers"_s);
     QCOMPARE(more->accessibleName(), u"%1 more"_s.arg(list->count() - 1));
     QCOMPARE(more->palette().color(QPalette::ButtonText), currentColors().warning);
 
-    const QPoint top = ui.window.view()->mapToGlobal(QPoint());
+    more->click();
+    QCOMPARE(ui.window.pages().current(), ActionId::ShowIncidents);
+
     ui.action(ActionId::FocusProblems)->trigger();
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
-    QCoreApplication::processEvents();
-    QVERIFY(list->isVisible() && list->hasFocus());
-    QCOMPARE(ui.window.view()->mapToGlobal(QPoint()), top);
-    QCOMPARE(ui.window.view()->selectedLocks().value(0).key, list->line(1)->row.problem->keys.value(0));
-    keepPicture(ui.shell, u"answer-open"_s);
+    QCOMPARE(ui.window.pages().current(), ActionId::ShowIncidents);
 
-    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
-    QVERIFY(!list->isVisible() && answerOf(ui.window)->hasFocus());
+    // Show leads back to the problem's locks, with its menu.
+    auto* timeline = ui.window.findChild<QTreeWidget*>(u"incidents"_s);
+    const QByteArray key = list->line(1)->row.problem->keys.value(0);
+    const QList<IncidentItem*> rows = timelineRowsWith(timeline, QString::fromLatin1(key));
+    QVERIFY(!rows.isEmpty());
+    timeline->setCurrentItem(rows.constFirst());
+    ui.window.pages().page(ActionId::ShowIncidents)->findChild<QAbstractButton*>(u"showLocks"_s)->click();
+    QCOMPARE(ui.window.view()->selectedLocks().value(0).key, key);
+    QCOMPARE(list->selectedLine(), problemRowOf(ui.window, key));
 }
 
 void AnswerLineTest::underThePointerOnlyAWorseEntryComesFirst()
@@ -492,7 +499,7 @@ void AnswerLineTest::underThePointerOnlyAWorseEntryComesFirst()
     QVERIFY(answers.says(0, u"lock:b") && answers.list.count() == 2);
 }
 
-void AnswerLineTest::anOpenListHoldsStillAndTheSelectionFollows()
+void AnswerLineTest::theSelectionFollowsItsEntry()
 {
     MadeUpAnswers answers;
     ProblemList& list = answers.list;
@@ -504,20 +511,6 @@ void AnswerLineTest::anOpenListHoldsStillAndTheSelectionFollows()
     answers.report.problems.pop_back();
     answers.refresh();
     QVERIFY(!list.selectedLine());
-
-    list.resize(1000, 400);
-    list.show();
-    answers.report.problems.pop_back();
-    answers.add("lock:d");
-    QVERIFY(answers.says(0, u"lock:c") && answers.says(1, u"Ended\nlock:b") && answers.says(2, u"lock:d"));
-
-    // A new line leaves no blank frame.
-    const QImage first = list.viewport()->grab().toImage();
-    list.doItemsLayout();
-    QCOMPARE(first, list.viewport()->grab().toImage());
-
-    list.hide();
-    QTRY_VERIFY(answers.says(0, u"lock:d") && list.count() == 2);
 }
 
 void AnswerLineTest::lowMemoryAndEvictionsAreSaid()
@@ -555,6 +548,23 @@ void AnswerLineTest::aHintIsAnEntry()
     QVERIFY(hint->isVisible());
     hint->clear();
     QVERIFY(!spokenProblems(ui.window).contains(u"families"));
+}
+
+void AnswerLineTest::aHintBehindAProblemIsOnTheIncidentsPage()
+{
+    const WindowFixture ui({ .locks = 0 });
+    abandonLock(*ui.fake, "billing:lock");
+    QTRY_COMPARE_WITH_TIMEOUT(answerOf(ui.window)->tone(), Tone::Warning, answerPatience);
+    auto* hint = ui.window.findChild<MessageStrip*>(u"familyFaults"_s);
+    hint->showMessage(Tone::Warning, u"Your families file has errors."_s);
+
+    ui.window.findChild<QAbstractButton*>(u"moreAnswers"_s)->click();
+    const auto* notes = ui.window.findChild<QWidget*>(u"answerNotes"_s);
+    QVERIFY(notes->isVisible() && visibleText(*notes).startsWith(u"Warning: Your families file has errors."));
+    buttonIn(*notes, u"Details"_s)->click();
+    QVERIFY(hint->isVisible());
+    hint->clear();
+    QVERIFY(!visibleText(*notes).contains(u"families"));
 }
 
 void AnswerLineTest::noSuccessReplacesAnUnreadWarning()

@@ -9,6 +9,7 @@
 #include "story/storyview.h"
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
+#include "ui/cuttext.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/problems/visiblenames.h"
@@ -148,7 +149,12 @@ void PanelVerdictsTest::theDemoDiagnosesItself()
         return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), verdictPatience);
-    QVERIFY(allText(*host.window.statusBar()).contains(u"This demo has"));
+    QVERIFY(allText(*host.window.statusBar()).contains(u"The clients are simulated"));
+    // It has the name of its option and its command everywhere.
+    const QString names
+        = allText(host.shell) + host.shell.windowTitle() + host.window.registry().action(ActionId::TrySandbox)->text();
+    QVERIFY2(names.contains(u"SANDBOX") && !names.contains(u"demo", Qt::CaseInsensitive), qPrintable(names));
+    QCOMPARE(host.window.summary().name, u"Sandbox"_s);
     // Besides the job that runs twice, everything else is healthy.
     const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
     const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
@@ -183,11 +189,13 @@ void PanelVerdictsTest::theDemoDiagnosesItself()
 
     // The release of one lock resolves the demo's deadlock. Its holder cannot renew it.
     host.window.pages().open(ActionId::FocusTable);
-    problemsOf(host.window)->showLine(problemsOf(host.window)->row(problemRowOf(host.window, ProblemKind::Deadlock)));
+    clickLine(problemRowOf(host.window, ProblemKind::Deadlock));
     QCOMPARE(host.window.view()->selectedLocks().size(), 2);
     host.shell.findChild<QToolButton*>(u"forceReleaseTool"_s)->click();
     ForceReleaseDialog* release = host.window.forceRelease()->dialog();
     QVERIFY(release);
+    QTRY_VERIFY_WITH_TIMEOUT(release->review().at(0).impact, verdictPatience);
+    QTRY_VERIFY2(cutTextsIn(*release).isEmpty(), qPrintable(cutTextsIn(*release).join(u'\n')));
     const QByteArray released = release->review().at(0).seen.key;
     release->findChild<QLineEdit*>()->setText(u"break the deadlock"_s);
     QVERIFY(releaseRenewedHold(release, verdictPatience));

@@ -9,6 +9,7 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "deployment/problemwatch.h"
+#include "incidents/incidentitem.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locks/evidence/holdevidence.h"
 #include "locktable/filterbar.h"
@@ -177,9 +178,7 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 
 void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
 {
-    const auto offersDiagnose = [this](const ProblemLine& line) {
-        return line.cells().button == ProblemButton::Diagnose && problemsOf(*m_tab)->row(&line) > 0;
-    };
+    const auto offersDiagnose = [](const ProblemLine& line) { return line.cells().button == ProblemButton::Diagnose; };
     QTRY_VERIFY_WITH_TIMEOUT(findLine(*m_tab, offersDiagnose), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
@@ -189,7 +188,7 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         if (flow().step() == TraceFlow::Step::Running)
             *whileTracing += namesIn(*answerOf(*m_tab)) + spokenProblems(*m_tab);
     });
-    clickMainAction(*m_tab, findLine(*m_tab, offersDiagnose));
+    QVERIFY(m_fixture->click("diagnoseTool"));
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QVERIFY(m_fixture->click("startTrace"));
     QTRY_VERIFY_WITH_TIMEOUT(
@@ -346,10 +345,24 @@ void ProblemPanelTest::eachReleaseOpensByClickAndByKeyboard()
         release(kind);
         QVERIFY(keys.contains(takeDialogKey()));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_F7, Qt::ShiftModifier);
-        for (int steps = 0; steps < 12 && !row(kind)->isSelected(); ++steps)
-            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
+        QWidget* focused = QApplication::focusWidget();
+        if (problemsOf(*m_tab)->selectedLine() != row(kind)) {
+            QTest::keyClick(focused, Qt::Key_Down);
+            auto* timeline = m_fixture->visible<QTreeWidget>("incidents");
+            QVERIFY(timeline);
+            const auto isReached = [timeline, kind] {
+                const auto finding = static_cast<IncidentItem*>(timeline->currentItem())->entry().finding;
+                return finding && finding->problem && finding->problem->kind == kind;
+            };
+            for (const Qt::Key key : { Qt::Key_Up, Qt::Key_Down }) {
+                for (int steps = 0; steps < timeline->topLevelItemCount() && !isReached(); ++steps)
+                    QTest::keyClick(timeline, key);
+            }
+            focused = timeline;
+        }
+        QTest::keyClick(focused, Qt::Key_Delete);
         QVERIFY(keys.contains(takeDialogKey()));
+        m_tab->pages().open(ActionId::FocusTable);
     }
 }
 
@@ -448,7 +461,7 @@ void ProblemPanelTest::presentationModeHidesClients()
     QString shown = namesIn(*m_tab);
     shown += spokenProblems(*m_tab);
     for (int i = 0; const ProblemLine* line = problemsOf(*m_tab)->line(i); ++i)
-        shown += u'\n' + line->text() + u'\n' + line->toolTip();
+        shown += u'\n' + line->cells().sentence;
     actionIn(m_tab, "evidenceFold")->setChecked(false);
     const QStringList leaks
         = shown.split(u'\n').filter(QRegularExpression(uR"(transfer-|billing-worker|127\.0\.0\.1)"_s));

@@ -23,9 +23,7 @@ inline QStringList overlapsIn(const QWidget& root)
     });
     const auto* area = qobject_cast<QAbstractScrollArea*>(root.parentWidget());
     const bool scrolls = area && area->viewport() == &root;
-    const auto floats = [](const QWidget* child) {
-        return child->inherits("lockscope::BannerArea") || child->inherits("lockscope::ProblemList");
-    };
+    const auto floats = [](const QWidget* child) { return child->inherits("lockscope::BannerArea"); };
     QStringList found;
     for (qsizetype i = 0; i < children.size(); ++i) {
         const QWidget* child = children.at(i);

@@ -457,8 +457,7 @@ void ShellWindowTest::everyPageFits()
     // How many entries the demo's answer line reaches depends on the time.
     auto* const more = tab->findChild<QToolButton*>(QStringLiteral("moreAnswers"));
     const QString shownCount = more->text();
-    more->setText(
-        QCoreApplication::translate("lockscope::AnswerLine", "%Ln more", "findings", 99) + QStringLiteral(" \u25be"));
+    more->setText(QCoreApplication::translate("lockscope::AnswerLine", "%Ln more", "findings", 99));
     QCOMPARE_GE(more->maximumWidth(), more->minimumSizeHint().width());
     more->setText(shownCount);
 

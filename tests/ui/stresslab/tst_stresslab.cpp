@@ -253,6 +253,11 @@ void StressLabTest::aSoundStrategyHolds()
     QCOMPARE(int(view->verdict()->tone()), int(Tone::Positive));
     QCOMPARE(view->figures()->value(LabFigures::Sections), QStringLiteral("300"));
     QCOMPARE(view->violations()->rowCount(), 0);
+    for (const QList<QToolButton*> folds = view->findChildren<QToolButton*>(); QToolButton * fold : folds) {
+        if (fold->arrowType() == Qt::DownArrow)
+            fold->setChecked(false);
+    }
+    QVERIFY(view->figures()->isVisibleTo(view)); // the throughput is in no fold
     QVERIFY(view->figures()->value(LabFigures::Acquire).contains(QStringLiteral(" / ")));
     QVERIFY(lab.window.setup()->isEnabled());
     // Again, from a clean page.

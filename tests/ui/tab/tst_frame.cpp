@@ -217,12 +217,10 @@ void FrameTest::everyEntryNamesItsLockInOneLine()
     const LockTrends trends;
     LockOutline outline;
     ProblemList list(report, trends, nullptr);
-    list.resize(ui.window.pages().stack()->width(), 400);
+    const QWidget& page = *ui.window.pages().stack();
     showReportIn(list, outline, report);
-    keepPicture(list, u"frame-rows-"_s + language.name());
     QCOMPARE(outline.rows().size(), 7);
 
-    // The list opens only five entries at a time.
     for (const OutlineRow& row : outline.rows()) {
         list.setEntries({ AnswerEntry { AnswerRank::Warning, row } });
         list.line(0)->forgetCells();
@@ -230,7 +228,7 @@ void FrameTest::everyEntryNamesItsLockInOneLine()
         const QString text = line->cells().verdict + u"      "_s + line->cells().sentence;
         QVERIFY2(text.contains(u"lock:"), qPrintable(text));
         QVERIFY2(
-            list.fontMetrics().horizontalAdvance(text) < list.width() - 200, qPrintable(text)); // beside its buttons
+            page.fontMetrics().horizontalAdvance(text) < page.width() - 200, qPrintable(text)); // beside its buttons
     }
 }
 

@@ -73,7 +73,7 @@ void LiveForceReleaseTest::filterSortSelectRelease()
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), 10000);
     QCOMPARE(dialog->review().at(0).look, ReleaseCandidate::Look::Same);
     QVERIFY(visibleText(*dialog).contains(u"Force-release lock:orders:2?\n"));
-    QCOMPARE(dialog->findChild<QLabel*>(QStringLiteral("server"))->text(), u"Demo");
+    QCOMPARE(dialog->findChild<QLabel*>(QStringLiteral("server"))->text(), u"Sandbox");
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("its holder is dead"));
     const auto buttons = dialog->findChildren<QPushButton*>();
     const auto release = std::find_if(buttons.begin(), buttons.end(),

@@ -6,6 +6,7 @@
 #include "common/style/theme.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/shortening.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -80,6 +81,7 @@ EnvironmentStrip::EnvironmentStrip(QWidget* parent)
 {
     m_row->setSpacing(10);
     m_row->addWidget(m_detail, 1);
+    markShortened(m_detail); // it names the server
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     hide();
 }

@@ -194,6 +194,12 @@ void MessageStrip::setDismissible(bool isDismissible)
 
 void MessageStrip::setTime(qint64 wallMs) { m_time->setText(wallSecondText(wallMs)); }
 
+void MessageStrip::showTime(qint64 wallMs)
+{
+    setTime(wallMs);
+    m_time->show();
+}
+
 void MessageStrip::addHeading(QWidget* heading) { m_texts->insertWidget(0, heading); }
 
 void MessageStrip::setFloating()

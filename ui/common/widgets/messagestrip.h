@@ -40,6 +40,7 @@ public:
     /// Makes a strip closable whose owner repeats its state. A closed message returns only after another or a clear().
     void setDismissible(bool isDismissible);
     void setTime(qint64 wallMs); ///< of a success that happened before the latest showMessage()
+    void showTime(qint64 wallMs); ///< whatever the tone is, until the next message
     void addHeading(QWidget* heading); ///< above the text; takes ownership
     /// For a strip on a card of its own: it has no background, and its text is bold above a detail. No page moves
     /// when it leaves, so a success expires once it has been visible for its lifetime. It stays under the pointer, and
