@@ -10,6 +10,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "deployment/problemwatch.h"
@@ -232,5 +233,4 @@ void FindLocksDialog::reject()
 
 } // namespace lockscope
 
-#include "common/widgets/shortening.h"
 #include "moc_findlocksdialog.cpp"

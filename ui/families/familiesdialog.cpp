@@ -11,6 +11,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "families/declarationeditor.h"
 #include "families/declared/declaredfamily.h"
@@ -340,5 +341,4 @@ void FamiliesDialog::reject()
 
 } // namespace lockscope
 
-#include "common/widgets/shortening.h"
 #include "moc_familiesdialog.cpp"

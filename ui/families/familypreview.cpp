@@ -9,6 +9,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "errors/errortext.h"
@@ -205,5 +206,4 @@ void FamilyPreview::say(const QString& text) { m_summary->setText(text); }
 
 } // namespace lockscope
 
-#include "common/widgets/shortening.h"
 #include "moc_familypreview.cpp"

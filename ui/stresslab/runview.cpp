@@ -271,7 +271,7 @@ void RunView::placeFigures(bool areFolded)
     for (QBoxLayout* place : { m_foldedMetrics, m_openFigures })
         place->removeWidget(m_figures);
     (areFolded ? m_foldedMetrics : m_openFigures)->insertWidget(0, m_figures);
-    m_figures->show();
+    m_figures->setVisible(true);
 }
 
 void RunView::drawPlots(const std::vector<StressSample>& samples, const std::vector<FaultMark>& faults, qint64 elapsed)

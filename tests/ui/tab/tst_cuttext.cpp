@@ -9,6 +9,7 @@
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/heldlocksquestion.h"
+#include "operations/releaselist.h"
 #include "problems/normalgroupdialog.h"
 #include "tab/pagelist.h"
 #include "ui/cuttext.h"
@@ -17,6 +18,7 @@
 
 #include <QApplication>
 #include <QLineEdit>
+#include <QPointer>
 #include <QScopeGuard>
 #include <QScreen>
 #include <QTabWidget>
@@ -84,6 +86,9 @@ public:
         QTRY_VERIFY(dialog->review().allLooked());
         inspect(u"batch preview"_s);
 
+        ReleaseListModel& holders = dialog->findChild<ReleaseList*>()->locks();
+        for (int row = 0; row < holders.rowCount(); ++row)
+            holders.setData(holders.index(row, 0), Qt::Checked, Qt::CheckStateRole);
         QLineEdit* reason = dialog->findChild<QLineEdit*>();
         reason->setText(u"crashed"_s);
         QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier);
@@ -98,16 +103,17 @@ public:
         const Session& session = *m_ui.window.findChild<Session*>();
         QWidget* tab = &m_ui.window;
         const QString file = m_folder.filePath(u"other.conf"_s);
-        const QList<QDialog*> dialogs { new RestoreDialog(session, {}, tab),
+        const QList<QPointer<QDialog>> dialogs { new RestoreDialog(session, {}, tab),
             new BatchRestoreDialog(session, { { 1, "lock:a", false }, { 2, "lock:b", false } }, tab),
             new ArmDialog(m_ui.fake, tab), new HeldLocksQuestion(m_ui.window.heldLocks(), tab),
             new SentActsQuestion(session.sentActs(), tab),
             new NormalGroupDialog(file, "lock:export", LockRole::Leader, {}, tab),
             new ImportDialog(file, {}, m_ui.host.secrets, tab) };
-        for (QDialog* dialog : dialogs) {
+        for (const QPointer<QDialog>& dialog : dialogs) {
+            QVERIFY(dialog);
             dialog->show();
             inspect(QString::fromLatin1(dialog->metaObject()->className()));
-            delete dialog;
+            delete dialog.data(); // null if it has closed by itself
         }
     }
 
