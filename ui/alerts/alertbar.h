@@ -12,16 +12,12 @@ class AlertWatch;
 class MessageStrip;
 class SessionTrace;
 
-/// The number of problems or else the state of alerting, with the buttons for its rules and silences. GUI thread.
+/// The number of problems, or else the state of alerting. GUI thread.
 class AlertBar final : public QWidget {
     Q_OBJECT
 public:
     /// `alerts` and `trace` outlive it.
     AlertBar(const AlertWatch& alerts, const SessionTrace& trace, QWidget* parent = nullptr);
-
-Q_SIGNALS:
-    void silencesWanted();
-    void rulesWanted();
 
 private:
     void refresh();

@@ -10,6 +10,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "deployment/problemwatch.h"
@@ -101,6 +102,7 @@ void FindLocksDialog::buildList()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(PatternColumn, QHeaderView::Stretch);
+    markShortenedColumns(m_list, { PatternColumn });
 }
 
 void FindLocksDialog::look()

@@ -11,6 +11,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "families/declarationeditor.h"
 #include "families/declared/declaredfamily.h"
@@ -118,6 +119,7 @@ QWidget* FamiliesDialog::buildList()
     m_list->header()->setStretchLastSection(true);
     m_list->header()->setSectionResizeMode(FamilyNameColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FromColumn, QHeaderView::ResizeToContents);
+    markShortenedColumns(m_list, { LibrariesColumn });
     makeParagraph(m_facts);
     m_facts->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_facts->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);

@@ -9,6 +9,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 #include "errors/errortext.h"
@@ -89,6 +90,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     for (const auto& [column, width] :
         { std::pair { FamilyColumn, 90 }, { TokenColumn, 110 }, { OwnerColumn, 110 }, { TtlColumn, 60 } })
         m_list->setColumnWidth(column, width);
+    fitColumnsToText(m_list, { PreviewKeyColumn, FamilyColumn, TokenColumn, OwnerColumn });
     auto* top = addParts(new QHBoxLayout, { { m_summary, 1 }, m_progress, m_again });
     addParts(flushLayout<QVBoxLayout>(this), { top, { m_list, 1 } });
     setUpSingleShot(m_pause, previewTypingPause, this, &FamilyPreview::look);

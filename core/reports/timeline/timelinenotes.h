@@ -60,6 +60,7 @@ struct NotedDiagnosis {
     qsizetype currentProblems = 0; ///< the first of `problems`
     qsizetype hazards = 0; ///< the last of the current problems
     bool isAllClear = false;
+    QString verdict {}; ///< one line, without what `headline` says about slowdowns and totals
 
     /// The current problems that come before the leads, and those that follow them.
     [[nodiscard]] QStringList harmSentences() const { return problems.mid(0, currentProblems - hazards); }
