@@ -16,7 +16,7 @@ set(fast
     "watch/state/(knownlockreads|peergroups|slotcalendar)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/((effects|sums|waits|keys)/[a-z]+|commands/(command|hold)[a-z]+|node/(nodetrace|capturefilter))"
-    "table/(brief[a-z]+|distincttext|lock[a-z]+)"
+    "table/(brief[a-z]+|distincttext|groupfigures|listsections|lock[a-z]+)"
     "trends/(activitylog|activityorder|activityrhythm|activitytable|groupcensus|keytimes|liveactivity|locktrends|restingturns|slowdownfinder)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|advice/slowholds|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"

@@ -2,6 +2,7 @@
 #include "table/groupfigures.h"
 
 #include "assessment/holdage.h"
+#include "assessment/holderidentity.h"
 #include "assessment/holdertext.h"
 
 #include <QSet>
@@ -17,7 +18,8 @@ void addGroupHolders(GroupFigures& figures, const std::vector<const SharedLock*>
     // Decoding a token is slow, and the locks of one thread have one name.
     constexpr qsizetype mostDecodedNames = 64;
     QSet<QString> owners;
-    QSet<QString> holders;
+    QSet<QByteArray> holders;
+    const SharedLock* named = nullptr;
     for (const SharedLock* lock : locks) {
         const QString& owner = (*lock)->extras->owner;
         figures.hasUnknownHolders = figures.hasUnknownHolders || owner.isEmpty() || owners.size() >= mostDecodedNames;
@@ -25,13 +27,16 @@ void addGroupHolders(GroupFigures& figures, const std::vector<const SharedLock*>
             continue;
 
         owners += owner;
-        const QString process = processOrHostName(*lock);
-        holders += process.isEmpty() ? owner : process;
+        holders += holderIdentityOf(*lock).key;
+        named = lock;
     }
 
     figures.holderCount = holders.size();
-    if (holders.size() == 1)
-        figures.holder = *holders.cbegin();
+    if (holders.size() != 1)
+        return;
+
+    const QString process = processOrHostName(*named);
+    figures.holder = process.isEmpty() ? ownerWithoutPort(*named) : process;
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/holdermatch.h"
 
+#include "assessment/holderidentity.h"
 #include "families/familyregistry.h"
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
@@ -12,9 +13,8 @@ namespace lockscope {
 
 QString sameHolderTerm(const LockRecord& lock)
 {
-    if (const QByteArray process = processKeyOf(lock.family, lock.token); !process.isEmpty())
-        return exactHolderTerm(process);
-    return exactHolderTerm(lock.extras->owner.isEmpty() ? lock.token : lock.extras->owner.toUtf8());
+    const QByteArray holder = holderIdentityOf(lock).key;
+    return exactHolderTerm(holder.isEmpty() ? lock.token : holder);
 }
 
 LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)

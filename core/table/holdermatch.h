@@ -13,8 +13,7 @@ namespace lockscope {
 /// Whether the filter accepts the lock only because of who holds it. An action must then not affect a later holder.
 [[nodiscard]] bool dependsOnHolder(const LockFilter& filter, const LockRecord& lock, SteadyTime now);
 
-/// A filter term for all locks of this lock's holder: of its process if the token identifies one, else of its owner or
-/// token.
+/// A filter term for all locks with this lock's holderIdentityOf(), or with its token if the holder is not identified.
 [[nodiscard]] QString sameHolderTerm(const LockRecord& lock);
 
 /// The lock as it would be with this holder alone, and with this holder's own age.

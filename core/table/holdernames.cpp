@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/holdernames.h"
 
+#include "assessment/holderidentity.h"
 #include "assessment/ledger/processlabels.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
@@ -64,6 +65,8 @@ qsizetype indexOfWholeWords(const QString& text, const QString& words)
 QStringList shownHolderNames(const LockRecord& lock)
 {
     QStringList names = namesInHolderText(labelledHolder(lock, lock.extras->owner));
+    if (isNamedByTrace(lock))
+        names += namesInHolderText(ownerWithoutPort(lock));
     if (!lock.extras->holders)
         return names;
 

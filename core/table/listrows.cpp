@@ -2,6 +2,7 @@
 #include "table/listrows.h"
 
 #include "base/lookup.h"
+#include "locks/verdict.h"
 
 #include <algorithm>
 
@@ -13,14 +14,14 @@ bool ExtraRow::isAboutSame(const ExtraRow& other) const
         && (kind != Kind::Newcomer || lock.last.id == other.lock.last.id);
 }
 
-void ListRows::placePinned()
-{
-    m_pinned.place();
-    m_sections.setFirstRow(m_pinned.count());
-}
+void ListRows::placePinned() { m_pinned.place(); }
 
 void ListRows::update()
 {
+    QSet<ListGroup> pinnedGroups;
+    for (qsizetype row = 0; m_view.grouper() && row < m_pinned.count(); ++row)
+        pinnedGroups += listGroupOf(m_pinned.recordAt(row), ListGrouping::LockGroup);
+    m_sections.setPinned(m_pinned.count(), std::move(pinnedGroups));
     m_sections.update();
     m_extras.removeIf([](const ExtraRow& row) { return row.kind == ExtraRow::Kind::Newcomer; });
     m_tenants.clear();
@@ -108,7 +109,8 @@ qsizetype ListRows::firstResultRow() const
     qsizetype row = 0;
     while (m_pinned.contains(row) && !m_pinned.matchesFilter(row))
         ++row;
-    return groupAt(row) ? row + 1 : row;
+    const ListSection* group = groupAt(row);
+    return group && group->listedCount() > 0 ? row + 1 : row;
 }
 
 QList<ListSection> ListRows::countWaiting(SteadyTime now)
@@ -134,7 +136,7 @@ QList<LockView::Pending::Lock> ListRows::waitingLocks() const
 
     QSet<int> collapsed;
     for (const ListSection& section : m_sections.sections()) {
-        if (!section.isExpanded)
+        if (!section.isExpanded || section.hasRest || section.lockRows == 0)
             collapsed.insert(section.number);
     }
 
@@ -265,7 +267,13 @@ RecentChange ListRows::cue(qsizetype row, SteadyTime now) const
 const ListSection* ListRows::groupAt(qsizetype row) const
 {
     const ListSection* section = m_sections.sectionAt(row);
-    return section && section->row == row && !section->isPlain ? section : nullptr;
+    return section && section->row == row && section->hasOwnRow ? section : nullptr;
+}
+
+const ListSection* ListRows::restAt(qsizetype row) const
+{
+    const ListSection* section = m_sections.sectionAt(row);
+    return section && section->hasRest && row == section->endRow() - 1 ? section : nullptr;
 }
 
 QList<SharedLock> ListRows::locksOf(const ListSection& section) const
@@ -275,8 +283,8 @@ QList<SharedLock> ListRows::locksOf(const ListSection& section) const
     // While the rows are held still, a lock that has changed hands remains below its former holder.
     const auto add = [&](LockId id) {
         const LockRecord* lock = all->find(id);
-        const bool isOthers = section.group.kind == ListGroup::Kind::Others;
-        if (lock && (isOthers || listGroupOf(*lock, m_view.grouper()->grouping()) == section.group))
+        const bool isSeen = lock && (!isPossible(*lock) || rowOf(id) >= 0);
+        if (isSeen && (!section.group.isHolder() || m_view.grouper()->groupOf(*lock).name == section.group.name))
             locks += all->shared(id.slot);
     };
     for (qsizetype row = section.firstLock; row < section.firstLock + section.lockRows; ++row)
@@ -295,6 +303,8 @@ ListRows::Identity ListRows::identityAt(qsizetype row) const
         identity.lock = lock->id;
     if (const ListSection* section = groupAt(row))
         identity.group = section->group;
+    if (const ListSection* section = restAt(row))
+        identity = { .group = section->group, .isRest = true };
     if (const ExtraRow* extra = extraAt(row))
         identity.extra = *extra;
     return identity;
@@ -302,8 +312,11 @@ ListRows::Identity ListRows::identityAt(qsizetype row) const
 
 qsizetype ListRows::rowOf(const Identity& identity) const
 {
-    if (const ListSection* section = identity.group ? m_sections.sectionOf(*identity.group) : nullptr)
-        return section->row;
+    if (const ListSection* section = identity.group ? m_sections.sectionOf(*identity.group) : nullptr) {
+        if (identity.isRest)
+            return section->hasRest ? section->endRow() - 1 : -1;
+        return section->hasOwnRow ? section->row : -1;
+    }
     if (const qsizetype row = rowOf(identity.lock); row >= 0 || !identity.extra)
         return row;
     const auto same

@@ -36,6 +36,7 @@ public:
         LockId lock {};
         std::optional<ListGroup> group {};
         std::optional<ExtraRow> extra {};
+        bool isRest = false; ///< of `group`
     };
     /// The rows of ended locks on screen.
     struct Vacancies {
@@ -77,7 +78,7 @@ public:
     [[nodiscard]] QList<ListSection> countWaiting(SteadyTime now);
     /// Gives vacant rows to waiting locks. With `mayAppend`, returns further ones for append().
     [[nodiscard]] QList<ExtraRow> admitWaiting(const Vacancies& vacancies, bool mayAppend, SteadyTime now);
-    [[nodiscard]] qsizetype waitingCount() const; ///< without the locks of collapsed groups
+    [[nodiscard]] qsizetype waitingCount() const; ///< without the locks of collapsed or shortened groups
     [[nodiscard]] bool isWaitingCountExact() const { return m_pending.isComplete; }
     [[nodiscard]] bool hasNewcomers() const;
     /// Whether holding the rows still has left some of them out of the sort order.
@@ -89,18 +90,20 @@ public:
     [[nodiscard]] qsizetype heldCount() const;
     /// The first held locks that have a row and pass the filter, which leaves out the results of a search.
     [[nodiscard]] QList<LockRecord> firstListedLocks() const;
-    /// The row that a new filter leads to: the first one that it matches, and that is not a group.
+    /// The row that a new filter leads to: the first one that it matches, and that is no expanded group.
     [[nodiscard]] qsizetype firstResultRow() const;
     [[nodiscard]] bool hasLockRows() const { return m_view.rowCount() > 0; } ///< held or ended, and not pinned
     // The pointers are valid until the view or this object changes. They are null if the row is of another kind.
     [[nodiscard]] const LockRecord* recordAt(qsizetype row) const;
     [[nodiscard]] const LockEnding* ending(qsizetype row) const;
     [[nodiscard]] const ListSection* groupAt(qsizetype row) const;
+    [[nodiscard]] const ListSection* restAt(qsizetype row) const; ///< the row for the locks that a group does not list
     [[nodiscard]] const ExtraRow* extraAt(qsizetype row) const;
     [[nodiscard]] const BriefRows::Row* briefAt(qsizetype row) const { return m_brief.at(row - firstBriefRow()); }
     [[nodiscard]] bool isGhost(qsizetype row) const;
     [[nodiscard]] RecentChange cue(qsizetype row, SteadyTime now) const;
-    [[nodiscard]] QList<SharedLock> locksOf(const ListSection& section) const; ///< the held ones
+    /// The held ones, listed or not. Nobody has seen a possible lock that has no row, so it is left out.
+    [[nodiscard]] QList<SharedLock> locksOf(const ListSection& section) const;
 
     [[nodiscard]] Identity identityAt(qsizetype row) const;
     [[nodiscard]] qsizetype rowOf(const Identity& identity) const; ///< -1: it has no row

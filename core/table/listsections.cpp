@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/listsections.h"
 
-#include "assessment/assessmenttext.h"
-#include "base/lookup.h"
+#include "assessment/holderidentity.h"
+#include "assessment/suspicions.h"
 #include "families/model/ownerhints.h"
-#include "locks/evidence/processname.h"
-
-#include <QSet>
 
 #include <algorithm>
 
@@ -14,162 +11,223 @@ namespace lockscope {
 
 namespace {
 
-/// Bounds the time that one update spends on the locks of all holders.
-constexpr qsizetype mostDescribedHolderLocks = 2000;
+// These bound the time that the figures of one screen take.
 constexpr qsizetype mostSummedLocks = 10'000;
-
-QString tracedProcessName(const ListGroup& group, const LockRecord& lock)
-{
-    constexpr qsizetype shownIdLength = 8;
-    const QString id = QString::fromUtf8(group.name.mid(processKeyPrefix.size()));
-    const bool namesHost = id.contains(u':');
-    if (!group.name.startsWith(processKeyPrefix) || namesHost)
-        return {};
-    if (!lock.extras->tracedHost.isEmpty())
-        return placedProcessName(lock.extras->tracedHost, id.left(shownIdLength));
-
-    const HoldEvidence* evidence = lock.extras->evidence.get();
-    const bool isTraced = evidence && !evidence->holders.isEmpty();
-    return isTraced ? tracedOwnerText(evidence->holders.first(), id.left(shownIdLength), ClientDetail::Process)
-                    : QString();
-}
+constexpr qsizetype leastSummedLocksOfGroup = 100;
+/// Each takes a search in every update, so more locks are revealed by listing their groups whole.
+constexpr qsizetype mostRevealedLocks = 200;
 
 } // namespace
 
-qsizetype ListSections::endOfGroup(qsizetype first) const
+/// Most groups have not changed, and each step of the search waits for memory.
+qsizetype ListSections::endOfGroup(qsizetype first, qsizetype expectedRows) const
 {
     const quint16 number = m_view.groupAt(first);
     const auto isInGroup = [&](qsizetype row) { return row < m_view.rowCount() && m_view.groupAt(row) == number; };
+    qsizetype last = expectedRows > 1 && isInGroup(first + expectedRows - 1) ? first + expectedRows - 1 : first;
     qsizetype step = 1;
-    while (isInGroup(first + step))
+    while (isInGroup(last + step))
         step *= 2;
 
-    qsizetype last = first;
     for (step /= 2; step > 0; step /= 2)
         last += isInGroup(last + step) ? step : 0;
     return last + 1;
 }
 
-int ListSections::problemRankOf(const ListSection& section) const
+/// In the order of their numbers.
+QList<ListSection> ListSections::heldSections() const
 {
-    if (section.group.kind == ListGroup::Kind::Pattern)
-        return m_problemRanks.value(section.group);
-    return section.worst && m_view.sort().column == LockColumn::State ? lockSeverity(*section.worst) : 0;
+    const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
+    QList<ListSection> sections;
+    sections.reserve(m_sections.size());
+    for (qsizetype first = 0; first < m_view.rowCount(); first += sections.constLast().lockRows) {
+        const quint16 number = m_view.groupAt(first);
+        const qsizetype before = m_indexByNumber.value(number, -1);
+        const qsizetype rows = endOfGroup(first, before < 0 ? 0 : m_sections.at(before).lockRows) - first;
+        sections.append({ m_view.grouper()->group(number), number, first, rows, rows - ghosts.value(number) });
+    }
+    return sections;
 }
 
-void ListSections::describeGroups(QList<ListSection>& sections) const
+void ListSections::addFreeSections(QList<ListSection>& sections) const
 {
-    const std::shared_ptr<const LockRows> rows = m_view.rows();
-    const qsizetype mostLocks = m_view.rowCount() <= mostSummedLocks
-        ? m_view.rowCount()
-        : std::max<qsizetype>(mostSummedLocks / std::max<qsizetype>(sections.size(), 1), 1);
+    QList<ListSection> free;
+    for (auto recent = m_recent.all().cbegin(); recent != m_recent.all().cend(); ++recent) {
+        if (!recent->staysWhileFree || m_pinned.contains(recent.key()))
+            continue;
 
-    std::vector<const SharedLock*> locks;
+        const int number = m_view.numberOf(recent.key());
+        if (number != 0 && !std::ranges::binary_search(std::as_const(sections), number, {}, &ListSection::number))
+            free.append({ .group = recent.key(), .number = number });
+    }
+    sections += free;
+}
+
+void ListSections::findPlainSections(QList<ListSection>& sections)
+{
+    if (m_crowded.size() > 4 * LockGrouper::mostGroups)
+        m_crowded.removeIf([this](const ListGroup& group) { return !m_expanded.contains(group); });
+
     for (ListSection& section : sections) {
-        locks.clear();
-        for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
-            if (const LockId id = m_view.recordAt(section.firstLock + i)->id; rows->find(id))
-                locks.push_back(&rows->shared(id.slot));
-        }
-        section.figures = groupFiguresOf(locks);
-        section.figures.isSample = section.lockRows > mostLocks;
-    }
-    describeHolders(sections);
-}
+        if (section.group.kind != ListGroup::Kind::Pattern || m_crowded.contains(section.group))
+            continue;
 
-// Problems are not reported by holder, so they are read from the locks. In the default order, the worst come first.
-void ListSections::describeHolders(QList<ListSection>& sections) const
-{
-    if (m_view.grouper()->grouping() != ListGrouping::Holder || sections.isEmpty())
-        return;
-
-    const qsizetype mostLocks = m_view.rowCount() <= mostDescribedHolderLocks
-        ? m_view.rowCount()
-        : std::max<qsizetype>(mostDescribedHolderLocks / sections.size(), 1);
-    for (ListSection& section : sections) {
-        section.worst = {};
-        section.tracedName.clear();
-        int worstScore = -1;
-        for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
-            const LockRecord& lock = *m_view.recordAt(section.firstLock + i);
-            const bool isNotable = lock.extras->evidence || !lock.extras->tracedHost.isEmpty() || isProbablyStuck(lock);
-            // While the rows are held still, a lock that has changed hands remains below its former holder.
-            if (!isNotable || listGroupOf(lock, ListGrouping::Holder) != section.group)
-                continue;
-
-            if (section.tracedName.isEmpty())
-                section.tracedName = tracedProcessName(section.group, lock);
-            const bool hasProblem
-                = !m_view.isGhost(section.firstLock + i) && (isProbablyStuck(lock) || lockProblem(lock));
-            if (const int score = hasProblem ? stuckScore(lock) : -1; score > worstScore) {
-                worstScore = score;
-                section.worst = lock;
-            }
-        }
+        section.isPlain = section.held <= 1 && !m_recent.all().value(section.group).hasOtherKeys;
+        if (!section.isPlain)
+            m_crowded += section.group;
     }
 }
 
-void ListSections::sort(QList<ListSection>& sections) const
+/// The view's row of its first held lock, or of the most severe one if the order is by state. -1 if none is held.
+qsizetype ListSections::leadingLockOf(const ListSection& section) const
 {
-    std::ranges::sort(sections, isListedBefore, [](const ListSection& section) {
-        ListGroup shown = section.group;
-        if (!section.tracedName.isEmpty())
-            shown.name.insert(processKeyPrefix.size(), section.tracedName.toUtf8());
-        return shown;
-    });
-
-    const LockColumn nameColumn
-        = m_view.grouper()->grouping() == ListGrouping::Holder ? LockColumn::Owner : LockColumn::Key;
-    if (m_view.sort().column == nameColumn) {
-        if (m_view.sort().order == Qt::DescendingOrder)
-            std::ranges::reverse(sections);
-        return;
+    const bool isWorstLast = m_view.sort() == LockSort { LockColumn::State, Qt::AscendingOrder };
+    for (qsizetype i = 0; i < section.lockRows; ++i) {
+        const qsizetype row = section.firstLock + (isWorstLast ? section.lockRows - 1 - i : i);
+        if (!m_view.isGhost(row))
+            return row;
     }
+    return -1;
+}
 
-    const auto rankOf = [this](const ListSection& section) { return problemRankOf(section); };
-    const auto healthy = std::stable_partition(
-        sections.begin(), sections.end(), [&rankOf](const ListSection& section) { return rankOf(section) > 0; });
-    std::stable_sort(sections.begin(), healthy,
-        [&rankOf](const ListSection& one, const ListSection& other) { return rankOf(one) > rankOf(other); });
+const LockRecord* ListSections::worstOf(const ListSection& section) const
+{
+    const LockRecord* lock = m_view.recordAt(leadingLockOf(section));
+    return lock && (isProbablyStuck(*lock) || lockProblem(*lock)) ? lock : nullptr;
+}
+
+ListSections::Precedence ListSections::precedenceOf(const ListSection& section) const
+{
+    const ListGroup& group = section.group;
+    if (group.isHolder())
+        return { group.state == Liveness::Gone, group.state == Liveness::Silent, section.held, 0 };
+
+    // The rank of a state has the severity and the prominence, so most locks need not be read.
+    constexpr quint64 prominenceMask = 3;
+    const qsizetype leading = leadingLockOf(section);
+    const quint64 rank = leading < 0 ? 0 : m_view.rankAt(leading) >> stateProminenceBit;
+    const bool hasProblem = rank > prominenceMask && worstOf(section);
+    const bool isWaitedFor = Prominence(rank & prominenceMask) == Prominence::WaitedFor;
+
+    const RecentGroups::Standing recent = m_recent.all().value(group);
+    return { m_problemRanks.value(group), hasProblem, isWaitedFor || recent.hadWaiters, recent.hasNote };
+}
+
+std::vector<ListSection*> ListSections::sorted(QList<ListSection>& sections) const
+{
+    std::vector<ListSection*> order;
+    order.reserve(size_t(sections.size()));
+    for (ListSection& section : sections)
+        order.push_back(&section);
+    std::ranges::sort(order, isListedBefore, &ListSection::group);
+
+    const LockSort sort = m_view.sort();
+    if (sort.column == LockColumn::Key) {
+        if (sort.order == Qt::DescendingOrder)
+            std::ranges::reverse(order);
+    } else if (sort.column == LockColumn::State) {
+        std::vector<Precedence> precedences;
+        precedences.reserve(order.size());
+        for (const ListSection& section : std::as_const(sections))
+            precedences.push_back(precedenceOf(section));
+        std::ranges::stable_sort(order, std::greater(),
+            [&](const ListSection* section) { return precedences[size_t(section - sections.constData())]; });
+    } else {
+        // Any other column orders the groups like their first locks.
+        const auto free
+            = std::ranges::stable_partition(order, [](const ListSection* one) { return one->lockRows > 0; });
+        const LockOrder locks(sort);
+        std::stable_sort(order.begin(), free.begin(), [&](const ListSection* one, const ListSection* other) {
+            return std::is_lt(
+                locks.compareColumn(*m_view.recordAt(one->firstLock), *m_view.recordAt(other->firstLock)));
+        });
+    }
+    return order;
+}
+
+void ListSections::findRevealedRows()
+{
+    m_revealedRows.clear();
+    for (auto revealed = m_revealed.begin(); revealed != m_revealed.end();) {
+        const qsizetype row = m_view.rowOf(revealed.key());
+        if (row >= 0)
+            m_revealedRows.insert(m_view.groupAt(row), row);
+        revealed = row >= 0 ? std::next(revealed) : m_revealed.erase(revealed);
+    }
 }
 
 void ListSections::update()
 {
     const LockGrouper* grouper = m_view.grouper();
     m_isGrouped = grouper != nullptr;
+    QList<ListSection> sections = grouper ? heldSections() : QList<ListSection>();
     m_sections.clear();
     m_indexByNumber.clear();
+    m_indexByGroup.clear();
+    m_figures.clear();
     m_rowCount = m_firstRow;
     if (!grouper)
         return;
 
-    const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
-    QList<ListSection> sections;
-    for (qsizetype first = 0; first < m_view.rowCount(); first += sections.constLast().lockRows) {
-        const quint16 number = m_view.groupAt(first);
-        const qsizetype rows = endOfGroup(first) - first;
-        sections.append({ grouper->group(number), number, first, rows, rows - ghosts.value(number) });
+    if (grouper->grouping() == ListGrouping::LockGroup && m_view.filter().isEmpty())
+        addFreeSections(sections);
+    findPlainSections(sections);
+    findRevealedRows();
+
+    m_indexByNumber.reserve(sections.size());
+    for (const std::vector<ListSection*> order = sorted(sections); ListSection * section : order)
+        append(std::move(*section));
+}
+
+/// Lists the held locks if there are at most `mostUnshortened`, and else the first `shortenedTo`.
+void ListSections::pickLocks(ListSection& section, qsizetype mostUnshortened, qsizetype shortenedTo) const
+{
+    section.isWhole = false;
+    const qsizetype end = section.firstLock + section.lockRows;
+    for (qsizetype row = section.firstLock; row < end && section.picks.size() <= mostUnshortened; ++row) {
+        if (!m_view.isGhost(row))
+            section.picks.append(row);
+    }
+    const bool isShortened = section.picks.size() > mostUnshortened;
+    if (isShortened)
+        section.picks.resize(shortenedTo);
+
+    for (auto [row, last] = m_revealedRows.equal_range(section.number); row != last; ++row) {
+        if (*row >= section.firstLock && *row < end && !section.picks.contains(*row))
+            section.picks.append(*row);
+    }
+    std::ranges::sort(section.picks);
+    section.hasRest = isShortened && restOf(section) > 0;
+}
+
+void ListSections::chooseLocks(ListSection& section) const
+{
+    const RecentGroups::Standing recent = m_recent.all().value(section.group);
+    if (section.isPlain) {
+        section.isExpanded = !m_selected.contains(section.group) || m_revealedRows.contains(section.number);
+        // An ended hold would be a second row, or would fade before the row of the free lock appears.
+        if (section.held > 0 || recent.staysWhileFree)
+            pickLocks(section, 1, 1);
+        section.hasOwnRow = section.listedCount() == 0 || m_selected.contains(section.group);
+        return;
     }
 
-    if (m_crowded.size() > 4 * LockGrouper::mostGroups)
-        m_crowded.removeIf([this](const ListGroup& group) { return !m_expanded.contains(group); });
-    for (ListSection& section : sections) {
-        if (section.held > 1)
-            m_crowded += section.group;
-        section.isPlain = !m_crowded.contains(section.group);
-    }
+    const bool isFiltered = !m_view.filter().isEmpty();
+    const bool isHolder = section.group.isHolder();
+    section.isExpanded = m_expanded.value(section.group, isFiltered || !(isHolder || recent.startsFolded));
 
-    describeGroups(sections);
-    sort(sections);
-    for (ListSection& section : sections)
-        append(std::move(section));
+    // One more lock takes no more room than the row that would stand for it.
+    constexpr qsizetype mostUnshortened = ListSection::notableLocks + 1;
+    const bool isLong = section.isExpanded && section.lockRows > mostUnshortened;
+    if (isLong && !isFiltered && !isHolder && !m_whole.contains(section.group))
+        pickLocks(section, mostUnshortened, ListSection::notableLocks);
 }
 
 void ListSections::append(ListSection section)
 {
-    section.isExpanded = section.isPlain || m_expanded.value(section.group, !m_view.filter().isEmpty());
+    chooseLocks(section);
     section.row = m_rowCount;
-    m_rowCount = section.firstLockRow() + (section.isExpanded ? section.lockRows : 0);
+    m_rowCount = section.endRow();
     m_indexByNumber.insert(section.number, m_sections.size());
     m_sections += std::move(section);
 }
@@ -190,8 +248,66 @@ QList<ListSection> ListSections::recount(const LockView::Pending& pending)
         const auto number = quint16(section.number);
         section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
     }
-    describeGroups(m_sections);
+    m_figures.clear();
     return missing;
+}
+
+void ListSections::setPinned(qsizetype row, QSet<ListGroup> pinnedGroups)
+{
+    m_firstRow = row;
+    m_pinned = std::move(pinnedGroups);
+}
+
+void ListSections::setExpanded(const ListGroup& group, bool isExpanded)
+{
+    m_expanded.insert(group, isExpanded);
+    if (isExpanded)
+        return;
+
+    m_whole.remove(group);
+    m_revealed.removeIf([&group](const auto& revealed) { return revealed.value() == group; });
+}
+
+void ListSections::listAll(const ListGroup& group)
+{
+    m_expanded.insert(group, true);
+    m_whole += group;
+}
+
+bool ListSections::reveal(const QList<LockId>& ids)
+{
+    QHash<LockId, ListGroup> hidden;
+    for (const LockId& id : ids) {
+        if (const qsizetype row = m_isGrouped ? m_view.rowOf(id) : -1; row >= 0 && rowOfLock(row) < 0)
+            hidden.insert(id, m_view.grouper()->group(m_view.groupAt(row)));
+    }
+
+    const bool areFew = m_revealed.size() + hidden.size() <= mostRevealedLocks;
+    for (auto lock = hidden.cbegin(); lock != hidden.cend(); ++lock) {
+        const bool isPlain = m_sections.at(m_indexByNumber.value(m_view.groupAt(m_view.rowOf(lock.key())))).isPlain;
+        if (!isPlain)
+            m_expanded.insert(*lock, true);
+        if (areFew || isPlain)
+            m_revealed.insert(lock.key(), *lock);
+        else
+            m_whole += *lock;
+    }
+    return !hidden.isEmpty();
+}
+
+void ListSections::forgetExpansions()
+{
+    m_expanded.clear();
+    m_whole.clear();
+    m_revealed.clear();
+}
+
+qsizetype ListSections::heldCount() const
+{
+    qsizetype held = 0;
+    for (const ListSection& section : m_sections)
+        held += section.held;
+    return held;
 }
 
 const ListSection* ListSections::sectionAt(qsizetype row) const
@@ -203,15 +319,24 @@ const ListSection* ListSections::sectionAt(qsizetype row) const
 
 const ListSection* ListSections::sectionOf(const ListGroup& group) const
 {
-    return findBy(m_sections, group, &ListSection::group);
+    // Every selected group is looked up after each update.
+    for (qsizetype index = m_indexByGroup.size(); index < m_sections.size(); ++index)
+        m_indexByGroup.insert(m_sections.at(index).group, index);
+
+    const qsizetype index = m_indexByGroup.value(group, -1);
+    return index < 0 ? nullptr : &m_sections.at(index);
 }
 
 qsizetype ListSections::lockAt(qsizetype row) const
 {
     if (!m_isGrouped)
         return row >= m_firstRow && row < rowCount() ? row - m_firstRow : -1;
+
     const ListSection* section = sectionAt(row);
-    return section && row >= section->firstLockRow() ? section->firstLock + row - section->firstLockRow() : -1;
+    const qsizetype index = section ? row - section->firstLockRow() : -1;
+    if (index < 0 || index >= section->listedCount())
+        return -1;
+    return section->isWhole ? section->firstLock + index : section->picks.at(index);
 }
 
 qsizetype ListSections::rowOfLock(qsizetype lockRow) const
@@ -220,8 +345,61 @@ qsizetype ListSections::rowOfLock(qsizetype lockRow) const
         return -1;
     if (!m_isGrouped)
         return m_firstRow + lockRow;
+
     const ListSection& section = m_sections.at(m_indexByNumber.value(m_view.groupAt(lockRow)));
-    return section.isExpanded ? section.firstLockRow() + lockRow - section.firstLock : -1;
+    const qsizetype index = section.isWhole ? lockRow - section.firstLock : section.picks.indexOf(lockRow);
+    return section.isExpanded && index >= 0 ? section.firstLockRow() + index : -1;
+}
+
+QList<SharedLock> ListSections::firstLocksOf(const ListSection& section, qsizetype most) const
+{
+    const std::shared_ptr<const LockRows> rows = m_view.rows();
+    QList<SharedLock> locks;
+    for (qsizetype i = 0; i < section.lockRows && locks.size() < most; ++i) {
+        if (const LockRecord* shown = m_view.recordAt(section.firstLock + i); shown && rows->find(shown->id))
+            locks += rows->shared(shown->id.slot);
+    }
+    return locks;
+}
+
+const GroupFigures& ListSections::figuresOf(const ListSection& section) const
+{
+    if (const auto known = m_figures.constFind(section.number); known != m_figures.cend())
+        return *known;
+
+    const qsizetype mostLocks = m_view.rowCount() <= mostSummedLocks
+        ? mostSummedLocks
+        : std::max(mostSummedLocks / std::max<qsizetype>(m_sections.size(), 1), leastSummedLocksOfGroup);
+    const std::shared_ptr<const LockRows> rows = m_view.rows();
+    std::vector<const SharedLock*> locks;
+    for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
+        if (const LockRecord* shown = m_view.recordAt(section.firstLock + i); shown && rows->find(shown->id))
+            locks.push_back(&rows->shared(shown->id.slot));
+    }
+
+    GroupFigures figures = groupFiguresOf(locks);
+    figures.isSample = section.lockRows > mostLocks;
+    return *m_figures.insert(section.number, figures);
+}
+
+qsizetype ListSections::restOf(const ListSection& section) const
+{
+    const auto listed = std::ranges::count_if(section.picks, [this](qsizetype row) { return !m_view.isGhost(row); });
+    return std::max<qsizetype>(section.held - listed, 0);
+}
+
+std::pair<Liveness, HolderRows::Row> ListSections::holderOf(const ListSection& section) const
+{
+    const LockRecord* lock = m_view.recordAt(leadingLockOf(section));
+    const ListGroup present = lock && m_view.grouper() ? m_view.grouper()->groupOf(*lock) : section.group;
+    const bool isSameHolder = present.name == section.group.name;
+    const ListGroup& group = isSameHolder ? present : section.group;
+    if (const HolderRows* assessed = m_view.holderRows(); assessed && assessed->rows.contains(group))
+        return { group.state, assessed->rows.value(group) };
+
+    const QString name = lock && isSameHolder ? holderIdentityOf(*lock).name : QString();
+    const QByteArray key = group.name.mid(group.name.startsWith(processKeyPrefix) ? processKeyPrefix.size() : 0);
+    return { Liveness::Unknown, { name.isEmpty() ? QString::fromUtf8(key) : name } };
 }
 
 } // namespace lockscope

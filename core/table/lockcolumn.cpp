@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
+#include "assessment/holderidentity.h"
 #include "assessment/ledger/processlabels.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/unconfirmedblocking.h"
@@ -58,7 +59,7 @@ QString ownerCellValue(const ColumnCell& cell)
         return QCoreApplication::translate("lockscope::Assessment", "no holder");
 
     const QString owner
-        = displayText(labelledHolder(cell.lock, cell.lock.extras->owner).toUtf8(), cell.style.longestHolder);
+        = displayText(labelledHolder(cell.lock, ownerWithoutPort(cell.lock)).toUtf8(), cell.style.longestHolder);
     if (!cell.style.showsTokenAsOwner)
         return owner;
     return owner.isEmpty() ? tokenCellValue(cell) : QString(owner + otherHoldersSuffix(cell.lock));
@@ -92,7 +93,7 @@ QByteArray tokenSortText(const LockRecord& lock) { return lock.hasToken ? lock.t
 
 QByteArray ownerSortText(const LockRecord& lock)
 {
-    return lock.extras->owner.isEmpty() ? tokenSortText(lock) : lock.extras->owner.toUtf8();
+    return lock.extras->owner.isEmpty() ? tokenSortText(lock) : ownerWithoutPort(lock).toUtf8();
 }
 
 // Maps signed to unsigned without changing the order.

@@ -2,6 +2,7 @@
 #include "table/lockfilter.h"
 
 #include "assessment/holdage.h"
+#include "assessment/holderidentity.h"
 #include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
 #include "base/text/globpattern.h"
@@ -9,6 +10,7 @@
 #include "base/text/shortkey.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "families/model/tokenshape.h"
 #include "table/brieflocks.h"
 #include "table/filtersyntax.h"
 #include "table/holdernames.h"
@@ -334,6 +336,10 @@ bool LockFilter::holdsForText(const Term& term, const LockRecord& record)
     if (term.kind == Term::Kind::HolderExact && term.exact.startsWith(processKeyPrefix) && anyToken(isOfProcess))
         return true;
     if (anyToken(isWhole) || (!owner.isEmpty() && isWhole(owner.toUtf8())))
+        return true;
+    // The terms above cover every other identity, and take less time.
+    const bool hasDerivedIdentity = record.hasToken && (isNamedByTrace(record) || decodeTimeUuid(record.token));
+    if (hasDerivedIdentity && isWhole(holderIdentityOf(record).key))
         return true;
     return term.kind == Term::Kind::HolderGlob
         && std::ranges::any_of(shownHolderNames(record), isWhole, [](const QString& name) { return name.toUtf8(); });

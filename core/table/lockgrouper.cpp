@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockgrouper.h"
 
-#include "assessment/holdidentity.h"
+#include "assessment/holderidentity.h"
 #include "families/lockrole.h"
-#include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+
+#include <tuple>
 
 namespace lockscope {
 
@@ -13,17 +14,9 @@ ListGroup listGroupOf(const LockRecord& lock, ListGrouping grouping)
     using Kind = ListGroup::Kind;
     if (grouping == ListGrouping::LockGroup)
         return { Kind::Pattern, groupPatternOf(lock.key), lock.database };
-    if (!lock.hasToken)
-        return { Kind::UnknownHolder };
-    if (lock.extras->holders && holderCountOf(lock) > 1)
-        return { Kind::SeveralHolders };
 
-    if (const QByteArray process = processKeyOf(lock.family, lock.token); !process.isEmpty())
-        return { Kind::Holder, process };
-    if (!lock.extras->owner.isEmpty())
-        return { Kind::Holder, lock.extras->owner.toUtf8() };
-    const bool namesHolder = tokenScopeOf(lock.token, lock.type, lock.family) == TokenScope::Holder;
-    return namesHolder ? ListGroup { Kind::Holder, lock.token } : ListGroup { Kind::UnknownHolder };
+    QByteArray holder = holderIdentityOf(lock).key;
+    return { holder.isEmpty() ? Kind::UnknownHolder : Kind::Holder, std::move(holder) };
 }
 
 bool isListedBefore(const ListGroup& one, const ListGroup& other)
@@ -32,12 +25,39 @@ bool isListedBefore(const ListGroup& one, const ListGroup& other)
         return one.kind < other.kind;
     if (const int order = one.name.compare(other.name, Qt::CaseInsensitive); order != 0)
         return order < 0;
-    return one.name != other.name ? one.name < other.name : one.database < other.database;
+    if (one.name != other.name)
+        return one.name < other.name;
+    return std::tie(one.database, one.state, one.stoppedAt) < std::tie(other.database, other.state, other.stoppedAt);
 }
 
-quint16 LockGrouper::numberOf(const LockRecord& lock)
+void LockGrouper::setHolderRows(std::shared_ptr<const HolderRows> rows)
 {
-    const ListGroup group = listGroupOf(lock, m_grouping);
+    const std::scoped_lock guard(m_mutex);
+    m_holderRows = std::move(rows);
+}
+
+ListGroup LockGrouper::groupOf(const LockRecord& lock) const
+{
+    std::shared_ptr<const HolderRows> assessed;
+    if (m_grouping == ListGrouping::Holder) {
+        const std::scoped_lock guard(m_mutex);
+        assessed = m_holderRows;
+    }
+    if (!assessed)
+        return listGroupOf(lock, m_grouping);
+
+    const auto member = assessed->members.constFind(lock.id);
+    if (member != assessed->members.cend() && member->token == lock.token)
+        return member->row;
+
+    // A process that its tokens name is alive if any of its locks is. Nothing else can be said about a new lock.
+    const ListGroup unknown = listGroupOf(lock, m_grouping);
+    const ListGroup alive { .kind = unknown.kind, .name = unknown.name, .state = Liveness::Alive };
+    return unknown.name.startsWith(processKeyPrefix) && assessed->rows.contains(alive) ? alive : unknown;
+}
+
+quint16 LockGrouper::numberOf(const ListGroup& group)
+{
     const std::scoped_lock guard(m_mutex);
     if (const auto known = m_numbers.constFind(group); known != m_numbers.cend())
         return *known;

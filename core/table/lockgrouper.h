@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/holdfacts.h"
 #include "locks/lockrecord.h"
 
 #include <QHash>
 
+#include <memory>
 #include <mutex>
 
 namespace lockscope {
@@ -16,8 +18,7 @@ struct ListGroup {
     /// Groups are listed in this order, and then by name.
     enum class Kind : quint8 {
         Pattern, ///< `name` is groupPatternOf() its keys
-        Holder, ///< `name` is a result of processKeyOf(), or else the holder's name or constant token
-        SeveralHolders,
+        Holder, ///< `name` is HolderIdentity::key
         UnknownHolder, ///< the token is random or unreadable
         Others, ///< all groups beyond LockGrouper::mostGroups
     };
@@ -25,15 +26,35 @@ struct ListGroup {
     Kind kind = Kind::Others;
     QByteArray name {};
     qint32 database = 0; ///< Pattern only
+    // A holder has a row for each state, and for each time at which some of its locks stopped together.
+    Liveness state = Liveness::Unknown;
+    SteadyTime stoppedAt = unknownTime;
+
+    [[nodiscard]] bool isHolder() const { return kind == Kind::Holder || kind == Kind::UnknownHolder; }
 
     friend bool operator==(const ListGroup&, const ListGroup&) = default;
     friend size_t qHash(const ListGroup& group, size_t seed = 0)
     {
-        return qHashMulti(seed, quint8(group.kind), group.name, group.database);
+        return qHashMulti(seed, quint8(group.kind), group.name, group.database, quint8(group.state));
     }
 };
 
-/// `grouping` must not be None. Thread-safe.
+/// The rows that the release dialog would have for the locks of a list. A value.
+struct HolderRows {
+    struct Row {
+        QString name {}; ///< empty if the holder is not identified
+        QString evidence {}; ///< for its state; translated
+    };
+    struct Member {
+        QByteArray token {}; ///< a later holder of the lock is no member
+        ListGroup row {};
+    };
+
+    QHash<ListGroup, Row> rows {};
+    QHash<LockId, Member> members {};
+};
+
+/// `grouping` must not be None. The state of a holder is unknown. Thread-safe.
 [[nodiscard]] ListGroup listGroupOf(const LockRecord& lock, ListGrouping grouping);
 [[nodiscard]] bool isListedBefore(const ListGroup& one, const ListGroup& other);
 
@@ -49,7 +70,11 @@ public:
     }
 
     [[nodiscard]] ListGrouping grouping() const { return m_grouping; }
-    [[nodiscard]] quint16 numberOf(const LockRecord& lock);
+    /// Divides the holders by their state. Locks that have a row keep it until LockView::setHolderRows() moves them.
+    void setHolderRows(std::shared_ptr<const HolderRows> rows);
+    [[nodiscard]] ListGroup groupOf(const LockRecord& lock) const;
+    [[nodiscard]] quint16 numberOf(const LockRecord& lock) { return numberOf(groupOf(lock)); }
+    [[nodiscard]] quint16 numberOf(const ListGroup& group); ///< 0, which is that of the others, if it is full
     [[nodiscard]] ListGroup group(quint16 number) const; ///< `number` comes from numberOf()
     /// Whether further groups are counted as ListGroup::Kind::Others.
     [[nodiscard]] bool isFull() const;
@@ -59,6 +84,7 @@ public:
 private:
     const ListGrouping m_grouping;
     mutable std::mutex m_mutex;
+    std::shared_ptr<const HolderRows> m_holderRows;
     QHash<ListGroup, quint16> m_numbers;
     QList<ListGroup> m_groups { ListGroup() }; // by number
 };

@@ -107,6 +107,7 @@ void LockView::clear()
     m_resting.clear();
     m_betweenHolds.clear();
     m_hasPendingMoves = false;
+    setHolderRows({}); // the ids will be those of other locks
     m_brief.clear();
     useBriefNames(m_filter);
 }
@@ -329,6 +330,29 @@ void LockView::useBriefNames(LockFilter& filter) const
     filter.foldBrief(m_isBriefFolded && filter.isEmpty() ? m_brief.names() : nullptr);
 }
 
+void LockView::setHolderRows(std::shared_ptr<const HolderRows> rows)
+{
+    m_holderRows = std::move(rows);
+    LockGrouper* grouper = m_order.grouper();
+    if (!grouper || grouper->grouping() != ListGrouping::Holder)
+        return;
+
+    grouper->setHolderRows(m_holderRows);
+    if (!m_holderRows)
+        return;
+
+    for (auto id = m_holderRows->members.keyBegin(); id != m_holderRows->members.keyEnd(); ++id) {
+        const LockRecord* lock = m_rows->find(*id);
+        const bool hasRow = lock && (m_flags[id->slot] & InOrder) && placed(id->slot).id == *id;
+        if (!hasRow || grouper->numberOf(*lock) == m_order.groupOf(id->slot))
+            continue;
+
+        m_flags[id->slot] |= Leaving;
+        m_hasPendingMoves = true;
+        shadow(id->slot);
+    }
+}
+
 void LockView::markDirty(quint32 slot)
 {
     if (m_flags[slot] & Dirty)
@@ -401,8 +425,10 @@ LockArrangement LockView::beginArrangement(
     useBriefNames(arrangement.filter);
     arrangement.order = LockOrder(sort, &m_rows->prominence());
     arrangement.now = now;
-    if (grouping != ListGrouping::None)
+    if (grouping != ListGrouping::None) {
         arrangement.grouper = std::make_shared<LockGrouper>(grouping);
+        arrangement.grouper->setHolderRows(m_holderRows);
+    }
     m_arrangementCancelled = arrangement.cancelled;
     return arrangement;
 }

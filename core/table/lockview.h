@@ -68,6 +68,11 @@ public:
     [[nodiscard]] bool hasBriefSurplus() const { return m_brief.hasSurplus(); } ///< briefHolds() omits some
     [[nodiscard]] SteadyTime absorbedAt() const { return m_absorbedAt; } ///< of the latest delta
 
+    /// The rows of a list by holder; may be null. Locks that belong elsewhere now move with the next plan. Costs
+    /// O(members).
+    void setHolderRows(std::shared_ptr<const HolderRows> rows);
+    [[nodiscard]] const HolderRows* holderRows() const { return m_holderRows.get(); }
+
     // Structure.
     [[nodiscard]] bool hasPendingStructure() const { return !m_dirty.empty(); }
     /// Whether a row is out of order until the next plan.
@@ -115,6 +120,10 @@ public:
     /// Null without groups. With one, the rows of a group follow each other.
     [[nodiscard]] const LockGrouper* grouper() const { return m_order.grouper(); }
     [[nodiscard]] quint16 groupAt(qsizetype row) const { return m_order.groupOf(m_order.rows()[size_t(row)]); }
+    /// Also of a group without locks. There must be a grouper().
+    [[nodiscard]] quint16 numberOf(const ListGroup& group) const { return m_order.grouper()->numberOf(group); }
+    /// LockOrder::rank() of the row when it was placed, which takes no assessment.
+    [[nodiscard]] quint64 rankAt(qsizetype row) const { return m_order.placedRank(m_order.rows()[size_t(row)]); }
     [[nodiscard]] QHash<quint16, qsizetype> ghostsByGroup() const; ///< only of the ghosts that are kept
     /// Shown, but no longer among the living.
     [[nodiscard]] bool isGhost(qsizetype row) const;
@@ -166,6 +175,7 @@ private:
     QHash<HoldName, LockId> m_pins; // with the lock that had the hold last
     Milliseconds m_ghostTime { 0 };
     std::shared_ptr<std::atomic_bool> m_arrangementCancelled;
+    std::shared_ptr<const HolderRows> m_holderRows;
     LockFilter m_filter;
     bool m_isFrozen = false;
     bool m_isSearching = false;

@@ -5,10 +5,10 @@
 // Usage: bench_live [locks [seconds [changes a second]]]; the default is 100000 30 10000.
 // Above the default rate, the list may fall behind, so it only has to be right in the end.
 // LOCKSCOPE_BENCH_WINDOW sets the size of the window (1600x1000).
-// LOCKSCOPE_BENCH_VIEW selects what is measured: `table` (the flat list, by default), `groups` (by lock group),
-// `holders` (by holder), `expanded` (by lock group, with every group expanded), or `search`, which keeps typing and
-// clearing a search.
-// LOCKSCOPE_BENCH_GAP=1 closes the subscription halfway through, so that every lock becomes unconfirmed.
+// LOCKSCOPE_BENCH_VIEW selects what is measured: `groups` (the default view), `table` (the All view), `holders`,
+// `expanded` (every group with all its locks), or `search`, which keeps typing and clearing a search in the default
+// view. LOCKSCOPE_BENCH_GROUPS spreads the locks over that many groups (1). LOCKSCOPE_BENCH_GAP=1 closes the
+// subscription halfway through, so that every lock becomes unconfirmed.
 
 #include "base/platform/tuning.h"
 #include "bench/benchreport.h"
@@ -20,11 +20,11 @@
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
+#include "ui/listrows.h"
 #include "ui/tabinshell.h"
 
 #include <QApplication>
 #include <QEventLoop>
-#include <QMenu>
 #include <QProcess>
 #include <QScrollBar>
 #include <QTemporaryDir>
@@ -48,7 +48,17 @@ constexpr quint32 usualLocks = 100'000;
 constexpr int usualSeconds = 30;
 constexpr int usualChangesPerSecond = 10'000;
 
-QByteArray keyOf(quint32 number) { return "lock:orders:" + QByteArray::number(number); }
+QByteArray keyOf(quint32 number)
+{
+    static const auto groups = quint32(std::max(qEnvironmentVariableIntValue("LOCKSCOPE_BENCH_GROUPS"), 1));
+    // In letters, because keys that differ only in their numbers form one group.
+    constexpr QByteArrayView syllables = "badefigokulamenipu";
+    QByteArray name = "orders";
+    for (quint32 group = number % groups; group > 0; group /= 9)
+        name += syllables.sliced(group % 9 * 2, 2);
+    return "lock:" + name + ':' + QByteArray::number(number);
+}
+
 QByteArray tokenOf(quint64 number)
 {
     return "f47ac10b-58cc-4372-a567-" + QByteArray::number(number, 16).rightJustified(12, '0');
@@ -176,7 +186,7 @@ private:
     Settings m_settings = Settings::inMemory();
     TabInShell m_host;
     DeploymentTab& m_window = m_host.window;
-    const QString m_view = qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW", QStringLiteral("table"));
+    const QString m_view = qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW", QStringLiteral("groups"));
     QTimer m_typing;
     std::mt19937 m_random { 7 };
     std::vector<double> m_releases;
@@ -214,16 +224,18 @@ bool Live::load()
     QElapsedTimer timer;
     timer.start();
     const ListGrouping grouping = m_view == u"holders" ? ListGrouping::Holder
-        : m_view == u"groups" || m_view == u"expanded" ? ListGrouping::LockGroup
-                                                       : ListGrouping::None;
-    m_window.findChild<QMenu*>(QStringLiteral("grouping"))->actions().at(int(grouping))->trigger();
+        : m_view == u"table"                           ? ListGrouping::None
+                                                       : ListGrouping::LockGroup;
+    groupList(m_window, grouping);
     m_window.connectTo(choice);
     const bool whole = QTest::qWaitFor(
         [this] { return m_window.status().completeness.complete && m_window.model()->liveRowCount() >= m_locks; },
         180'000);
     for (const QList<ListSection> all = m_window.model()->rows().sections().sections();
-         const ListSection& section : all)
-        m_window.model()->setExpanded(section.group, m_view == u"expanded");
+         const ListSection& section : all) {
+        if (m_view == u"expanded")
+            m_window.model()->listAll(section.group);
+    }
     const double seconds = double(timer.nsecsElapsed()) * 1e-9;
     m_initialMb = whole ? settledResidentMb() : bench::notMeasured;
 
@@ -392,9 +404,7 @@ bool Live::run(int seconds, int changesPerSecond)
     }
     goals.push_back({ "wrong locks at the end", double(wrong), 0 });
 
-    const char* name = m_view == u"table" ? "traffic while rows are scrolled"
-        : m_view == u"search"             ? "traffic while a search is typed"
-                                          : "traffic in the grouped list";
+    const char* name = m_view == u"search" ? "traffic while a search is typed" : "traffic while rows are scrolled";
     return bench::report(name, values, goals);
 }
 

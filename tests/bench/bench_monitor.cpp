@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The CPU time of the real program while it shows 200 active lock groups, offscreen. The server has default settings.
 // Each group has one acquisition a second, and each hold lasts half a second. The window records and evaluates alerts,
-// as it does by default. LOCKSCOPE_BENCH_VIEW=groups measures the list grouped by lock group.
+// as it does by default. LOCKSCOPE_BENCH_VIEW=table measures the All view instead of Groups.
 #include "bench/benchreport.h"
 #include "bench/processcpu.h"
 #include "memory/recordingplace.h"
@@ -66,9 +66,9 @@ int main(int argc, char** argv)
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qputenv("XDG_CONFIG_HOME", QFile::encodeName(home.path()));
     qputenv("XDG_DATA_HOME", QFile::encodeName(home.path()));
-    if (qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW") == u"groups") {
+    if (qEnvironmentVariable("LOCKSCOPE_BENCH_VIEW") == u"table") {
         QSettings settings(home.filePath(QStringLiteral("lockscope/lockscope.ini")), QSettings::IniFormat);
-        settings.setValue(QStringLiteral("window/panels"), QByteArray(R"({"monitor":true})"));
+        settings.setValue(QStringLiteral("window/panels"), QByteArray(R"({"view":"all"})"));
     }
     QProcess program;
     program.start(guiPath(), { (*server)->spec().redactedUri() });

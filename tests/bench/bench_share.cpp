@@ -62,6 +62,7 @@ double millisecondsToShow(const ConnectionChoice& choice)
             return LiveDeployment::create(options);
         },
         settings);
+    host.window.registry().action(ActionId::ShowHistory)->trigger();
     host.window.findChild<ActivityPane*>()->setPeriod(ActivityPeriod::TwoHours);
     const GroupMetricsModel* pane = host.window.findChild<GroupMetricsModel*>();
     const auto hasLastHour = [pane](const ActivityRow& row) {

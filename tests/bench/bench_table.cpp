@@ -203,7 +203,7 @@ void TableBench::grouped(ListGrouping grouping)
     const QByteArray name = grouping == ListGrouping::Holder ? "table by holder, " : "table by lock group, ";
     arrangement(QByteArray(name + "grouping").constData(), [&] { m_model.setGrouping(grouping); });
     for (const QList<ListSection> all = m_model.rows().sections().sections(); const ListSection& section : all)
-        m_model.setExpanded(section.group, true);
+        m_model.listAll(section.group);
 
     std::vector<double> changes;
     std::vector<double> screen;

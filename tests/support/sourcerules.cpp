@@ -68,7 +68,7 @@ bool isOpenTo(const QString& include, const QString& target)
         QStringLiteral("operations/release/releasechallenge.h"), QStringLiteral("operations/model/leftovernote.h"),
         QStringLiteral("operations/restore/publicentry.h"), QStringLiteral("operations/release/guardedhold.h"),
         QStringLiteral("operations/model/actanswer.h"), QStringLiteral("operations/release/selectedhosts.h"),
-        QStringLiteral("redis/uridatabase.h") };
+        QStringLiteral("redis/uridatabase.h"), QStringLiteral("operations/release/holdercensus.h") };
     return openRooms.contains(target) || openHeaders.contains(include)
         || (target == QLatin1String("lab")
             && include.contains(QLatin1String("/stress"))); // its configuration, run and reports

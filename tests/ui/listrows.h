@@ -93,7 +93,8 @@ inline QList<QAction*> rowActions(const QWidget& tab)
 
 inline void groupList(const QWidget& tab, ListGrouping grouping)
 {
-    tab.findChild<QMenu*>(QStringLiteral("grouping"))->actions().at(int(grouping))->trigger();
+    const QList<QAction*> views = tab.findChild<QMenu*>(QStringLiteral("grouping"))->actions();
+    (*std::ranges::find(views, QVariant(int(grouping)), &QAction::data))->trigger();
 }
 
 /// The row of the lock or group that shows this name; -1 if there is none.

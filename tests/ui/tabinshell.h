@@ -10,10 +10,18 @@
 
 namespace lockscope {
 
+/// Most tests address a lock by its row, so their window has the All view unless `settings` say something about it.
+inline Settings& withAllView(Settings& settings)
+{
+    if (settings.bytes(Setting::Panels).isEmpty())
+        settings.setValue(Setting::Panels, QByteArray(R"({"view":"all"})"));
+    return settings;
+}
+
 /// A visible shell of 1280×800 with one unconnected tab. Its saved connections are in a temporary folder.
 struct TabInShell {
     TabInShell(DeploymentFactory factory, Settings& settings, const DeploymentTab::Options& options = {})
-        : shell({ std::move(factory), settings, book, secrets, options })
+        : shell({ std::move(factory), withAllView(settings), book, secrets, options })
         , window(*shell.openTab())
     {
         shell.resize(1280, 800);

@@ -23,14 +23,6 @@ struct WindowFixture {
             connectWindow();
     }
 
-    /// The pane opens with the first sample, which would resize the list at an arbitrary step of a test.
-    static Settings withCollapsedActivity()
-    {
-        Settings stored = Settings::inMemory();
-        stored.setValue(Setting::Panels, QByteArray(R"({"activity":{"collapsed":true}})"));
-        return stored;
-    }
-
     void connectWindow()
     {
         ConnectionChoice choice;
@@ -67,7 +59,7 @@ struct WindowFixture {
     [[nodiscard]] QAction* action(ActionId id) const { return window.registry().action(id); }
 
     FakeDeployment::Options fakeOptions;
-    Settings settings = withCollapsedActivity();
+    Settings settings = Settings::inMemory();
     std::optional<Error> factoryError;
     ConnectionChoice lastChoice;
     FakeDeployment* fake = nullptr;

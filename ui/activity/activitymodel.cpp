@@ -157,6 +157,22 @@ const LockEvent* ActivityModel::eventAt(int row) const
     return row < 0 || std::size_t(row) >= m_shown.size() ? nullptr : &m_shown[std::size_t(row)];
 }
 
+QList<LockEvent> ActivityModel::latestEndings(
+    const std::function<bool(const LockEvent&)>& isWanted, qsizetype most) const
+{
+    QList<LockEvent> endings;
+    std::size_t read = 0;
+    for (auto batch = m_all.crbegin(); batch != m_all.crend(); ++batch) {
+        for (auto event = (*batch)->crbegin(); event != (*batch)->crend(); ++event) {
+            if (endings.size() >= most || ++read > m_capacity)
+                return endings;
+            if ((m_untilMs == 0 || event->atMs <= m_untilMs) && holdEndOf(*event) && isWanted(*event))
+                endings += *event;
+        }
+    }
+    return endings;
+}
+
 int ActivityModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : int(m_shown.size()); }
 
 int ActivityModel::columnCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : 2; }

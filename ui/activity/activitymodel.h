@@ -6,6 +6,7 @@
 #include <QAbstractTableModel>
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -41,6 +42,10 @@ public:
     void setUntil(qint64 ms);
 
     [[nodiscard]] const LockEvent* eventAt(int row) const; ///< null beyond the end
+
+    /// The latest endings of any locks that `isWanted`, the newest first, as far as their events are still kept.
+    [[nodiscard]] QList<LockEvent> latestEndings(
+        const std::function<bool(const LockEvent&)>& isWanted, qsizetype most) const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;

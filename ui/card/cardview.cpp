@@ -34,6 +34,8 @@ QList<FactRows::Row> factRowsOf(const LockCard& card)
     QList<FactRows::Row> rows;
     for (const CardFact fact : cardFacts)
         rows.append({ cardFactLabel(fact), card.fact(fact) });
+    for (const CardEvidence& figure : card.figures)
+        rows.append({ figure.label, { figure.text } });
     return rows;
 }
 

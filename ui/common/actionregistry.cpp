@@ -164,9 +164,9 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::ShowDetails, Group::View, "showDetails", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Details"),
         "details", "Ctrl+D",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the details of the selected lock"), true },
-    { ActionId::ShowMonitor, Group::View, "showMonitor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "G&roup locks"),
-        "groups", "Ctrl+G, Ctrl+Alt+G",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Group the list by lock group or by holder"), true },
+    { ActionId::ShowMonitor, Group::View, "showMonitor",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Next g&rouping"), "groups", "Ctrl+G, Ctrl+Alt+G",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Step through the views Groups, Holders and All") },
     { ActionId::ShowServer, Group::View, "showServer", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Ser&ver"),
         "server", "Ctrl+Shift+I",
         QT_TRANSLATE_NOOP(

@@ -2,6 +2,7 @@
 #include "lockdetails/lockdetailspanel.h"
 
 #include "base/async/singleshot.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "card/cardview.h"
 #include "card/factrows.h"
@@ -16,6 +17,7 @@
 #include "common/widgets/shortening.h"
 #include "common/widgets/viewsetup.h"
 #include "common/widgets/wraplayout.h"
+#include "families/lockrole.h"
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/rhythmstrip.h"
 #include "locks/renewedtoken.h"
@@ -85,6 +87,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, Settings& settings, c
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_history->clear();
         m_selection = {};
+        m_group.reset();
         showNothing();
     });
     connect(&session, &Session::momentChanged, this, &LockDetailsPanel::refresh);
@@ -269,6 +272,40 @@ void LockDetailsPanel::setProblem(std::shared_ptr<const Problem> problem, std::s
         Q_EMIT lockChanged();
 }
 
+void LockDetailsPanel::setGroup(std::optional<GroupDescription> group, const LockSubject& keys)
+{
+    if (!group && !m_group)
+        return;
+
+    const bool hadFinding = hasFinding();
+    m_group = std::move(group);
+    m_groupKeys = keys;
+    if (m_group && !keys.locks.isEmpty())
+        m_group->endings = endingsOf(keys);
+    refresh();
+    if (hadFinding != hasFinding())
+        Q_EMIT lockChanged();
+}
+
+QStringList LockDetailsPanel::endingsOf(const LockSubject& keys) const
+{
+    constexpr qsizetype mostEndings = 3;
+    constexpr int longestKey = 60;
+    const LockSubject::Lock& first = keys.locks.constFirst();
+    const auto isOfGroup = [&](const LockEvent& event) {
+        return event.database == first.database
+            && (keys.pattern.isEmpty() ? event.key == first.key : groupPatternOf(event.key) == keys.pattern);
+    };
+
+    QStringList lines;
+    for (const QList<LockEvent> events = m_history->latestEndings(isOfGroup, mostEndings);
+         const LockEvent& one : events) {
+        const QString key = keys.pattern.isEmpty() ? QString() : QString(u' ' + displayText(one.key, longestKey));
+        lines += QString(wallSecondText(one.atMs) + u' ' + lockEventTitle(one).toLower() + key);
+    }
+    return lines;
+}
+
 void LockDetailsPanel::setFinding(const QString& text)
 {
     const bool hadFinding = hasFinding();
@@ -282,7 +319,7 @@ void LockDetailsPanel::setFinding(const QString& text)
 
 bool LockDetailsPanel::hasFinding() const
 {
-    return m_problem || m_lead || showsSelection() || !m_finding->text().isEmpty();
+    return m_problem || m_lead || m_group || showsSelection() || !m_finding->text().isEmpty();
 }
 
 std::optional<LockRecord> LockDetailsPanel::unlisted() const
@@ -304,10 +341,11 @@ void LockDetailsPanel::look()
         });
 }
 
-// The row of a group has a description of its own, which includes its rates.
+// The row of a group has a card of its own, which includes its rates.
 bool LockDetailsPanel::showsSelection() const
 {
-    return m_selection.locks.size() > 1 && m_selection.locks.constFirst().hold && m_finding->text().isEmpty();
+    return m_selection.locks.size() > 1 && m_selection.locks.constFirst().hold && !m_group
+        && m_finding->text().isEmpty();
 }
 
 // A recorded lock has no meaningful times in the live view, nor has a live one in the past.
@@ -315,8 +353,11 @@ bool LockDetailsPanel::isOfShownTime() const { return m_isRecorded == m_session.
 
 void LockDetailsPanel::refresh()
 {
-    CardSource source = showsSelection() ? selectionSource() : m_record ? lockSource() : problemSource();
-    source.followsShownTime = showsSelection() || m_record;
+    CardSource source = showsSelection() ? selectionSource()
+        : m_record                       ? lockSource()
+        : m_group                        ? groupSource()
+                                         : problemSource();
+    source.followsShownTime = showsSelection() || m_record || m_group;
     refreshExtras();
     m_historyButton->setVisible(!source.target.locks.isEmpty());
     m_live->follow(source);
@@ -350,6 +391,30 @@ CardSource LockDetailsPanel::selectionSource() const
         return isPast ? recordedLocksCard(holds, context) : selectionCard(holds, context);
     };
     return { make, m_selection };
+}
+
+CardSource LockDetailsPanel::groupSource() const
+{
+    const bool isPast = m_session.past().has_value();
+    std::vector<SharedLock> holds;
+    for (const LockSubject::Lock& lock : m_selection.locks) {
+        if (lock.hold && !isPast) // no step can change the past
+            holds.push_back(lock.hold);
+    }
+
+    // Without selected holds, the target only leads to the history.
+    LockSubject target = m_selection;
+    if (holds.empty() && !m_groupKeys.locks.isEmpty()) {
+        const LockSubject::Lock& first = m_groupKeys.locks.constFirst();
+        target = { .locks = { { first.key, first.database } }, .mostReleased = 0 };
+    }
+    target.pattern = m_groupKeys.pattern;
+
+    const auto make = [group = *m_group, holds = std::move(holds), isPast](CardContext context) {
+        context.report = isPast ? nullptr : context.report;
+        return groupCard(group, holds, context);
+    };
+    return { make, target };
 }
 
 CardSource LockDetailsPanel::problemSource() const

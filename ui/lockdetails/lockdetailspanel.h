@@ -2,6 +2,7 @@
 #pragma once
 
 #include "activity/activitymodel.h"
+#include "assessment/card/groupcard.h"
 #include "common/lockrequest.h"
 #include "common/session.h"
 #include "operations/model/lockoperation.h"
@@ -62,7 +63,10 @@ public:
     void showOwnControls(bool isShown);
     /// The selected problem or lead, which is shown while there is no lock. Both are null if there is none.
     void setProblem(std::shared_ptr<const Problem> problem, std::shared_ptr<const GroupSummary> lead);
-    /// The description of a row that is neither a lock nor a problem, such as a group; empty: none.
+    /// The selected group or holder, which is shown while there is no lock. `keys` is what the history of a lock group
+    /// is about, and empty for a holder.
+    void setGroup(std::optional<GroupDescription> group, const LockSubject& keys = {});
+    /// The description of any other row, such as a result of the search; empty: none.
     void setFinding(const QString& text);
     /// Whether there is something to show without a lock.
     [[nodiscard]] bool hasFinding() const;
@@ -85,6 +89,8 @@ private:
     [[nodiscard]] bool showsSelection() const;
     [[nodiscard]] bool isOfShownTime() const;
     [[nodiscard]] CardSource selectionSource() const;
+    [[nodiscard]] QStringList endingsOf(const LockSubject& keys) const;
+    [[nodiscard]] CardSource groupSource() const;
     [[nodiscard]] CardSource problemSource() const;
     [[nodiscard]] CardSource lockSource() const;
     [[nodiscard]] LockSubject lockTarget() const;
@@ -95,6 +101,8 @@ private:
     SharedLock m_chosen; // the hold that m_record had when it was selected
     std::optional<Result<LockInspection>> m_look; // the latest one of m_record
     LockSubject m_selection;
+    std::optional<GroupDescription> m_group;
+    LockSubject m_groupKeys;
     std::shared_ptr<const Problem> m_problem;
     std::shared_ptr<const GroupSummary> m_lead;
     bool m_gone = false;

@@ -5,6 +5,7 @@
 #include "common/figure.h"
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
+#include "locktable/widerowpaint.h"
 
 #include <QScrollBar>
 #include <QTableView>
@@ -65,8 +66,7 @@ void ColumnContents::measure()
     if (!m_widths.isEmpty())
         m_sinceMeasured.start();
 
-    const bool isGrouped = static_cast<const LockTableModel*>(m_view->model())->rows().sections().isGrouped();
-    if (std::exchange(m_hasGroups, isGrouped) != isGrouped || hasGrown)
+    if (hasGrown)
         Q_EMIT changed();
 }
 
@@ -75,11 +75,10 @@ bool ColumnContents::measureRow(int row)
     const auto* model = static_cast<const LockTableModel*>(m_view->model());
     if (const ListSection* group = model->rows().groupAt(row)) {
         const GroupRows& groups = model->groupRows();
-        const QString verdict = groups.verdict(*group);
-        const bool hasLongerName = measureText(LockColumn::Key, groups.name(*group) + u"    " + groups.status(*group));
-        const bool hasLongerHolder
-            = measureText(LockColumn::Owner, GroupRows::figure(*group, LockColumn::Owner, model->now()));
-        return (!verdict.isEmpty() && measureText(LockColumn::State, verdict)) || hasLongerName || hasLongerHolder;
+        const bool hasLongerName = measureText(LockColumn::Key, groups.name(*group), keyIndentOf(*model, row));
+        const QString holder
+            = group->group.isHolder() ? QString() : groups.figure(*group, LockColumn::Owner, model->now());
+        return measureText(LockColumn::Owner, holder) || hasLongerName;
     }
 
     // The text of a search result spans all columns.
@@ -87,15 +86,18 @@ bool ColumnContents::measureRow(int row)
         return false;
 
     bool hasGrown = false;
-    for (const LockColumn column : measuredLockColumns)
-        hasGrown = measureText(column, model->index(row, int(column)).data().toString()) || hasGrown;
+    for (const LockColumn column : measuredLockColumns) {
+        const int indent = column == LockColumn::Key ? keyIndentOf(*model, row) : 0;
+        hasGrown = measureText(column, model->index(row, int(column)).data().toString(), indent) || hasGrown;
+    }
     return hasGrown;
 }
 
-bool ColumnContents::measureText(LockColumn column, const QString& text)
+bool ColumnContents::measureText(LockColumn column, const QString& text, int indent)
 {
     // The advance is rounded, and a text that lacks a fraction of a pixel is elided.
-    const int width = text.isEmpty() || text == unknownFigure() ? 0 : m_view->fontMetrics().horizontalAdvance(text) + 1;
+    const int width
+        = text.isEmpty() || text == unknownFigure() ? 0 : m_view->fontMetrics().horizontalAdvance(text) + 1 + indent;
     if (width <= m_widths.value(int(column), -1))
         return false;
 

@@ -26,7 +26,6 @@ public:
 
     /// The widest text in pixels, or 0 if no lock had a value. Empty for other columns, and before the first lock.
     [[nodiscard]] std::optional<int> textWidth(LockColumn column) const;
-    [[nodiscard]] bool hasGroups() const { return m_hasGroups; }
     /// Call it when other rows may have come into view.
     void measureSoon();
     void measure(); ///< at once
@@ -36,13 +35,12 @@ Q_SIGNALS:
 
 private:
     bool measureRow(int row); ///< returns whether a width has grown
-    bool measureText(LockColumn column, const QString& text); ///< whether the column has grown
+    bool measureText(LockColumn column, const QString& text, int indent = 0); ///< whether the column has grown
 
     QTableView* m_view;
     QHash<int, int> m_widths; // by LockColumn
     QTimer m_timer;
     QElapsedTimer m_sinceMeasured;
-    bool m_hasGroups = false;
 };
 
 } // namespace lockscope

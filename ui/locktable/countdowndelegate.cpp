@@ -24,7 +24,9 @@ int fillWidth(const LockRecord& lock, int trackWidth, SteadyTime now)
     return std::clamp(int(fraction * trackWidth + 0.5), 0, trackWidth);
 }
 
-void paintBar(QPainter& painter, const CountdownGeometry& geometry, QColor color)
+} // namespace
+
+void paintCountdownBar(QPainter& painter, const CountdownGeometry& geometry, QColor color)
 {
     constexpr float trackAlpha = 0.18F;
     constexpr float fillAlpha = 0.7F; // the words are louder
@@ -33,8 +35,6 @@ void paintBar(QPainter& painter, const CountdownGeometry& geometry, QColor color
     color.setAlphaF(fillAlpha);
     painter.fillRect(geometry.fill, color);
 }
-
-} // namespace
 
 CountdownGeometry countdownGeometry(const LockRecord& lock, const QRect& cell, int textWidth, SteadyTime now)
 {
@@ -82,7 +82,7 @@ void CountdownDelegate::paintCell(
         return;
     const CountdownGeometry geometry = countdownGeometry(cell.lock, cell.rect, m_labelWidth, cell.now);
     if (!geometry.track.isEmpty())
-        paintBar(painter, geometry, cell.toned());
+        paintCountdownBar(painter, geometry, cell.toned());
     drawCellText(painter, option, { geometry.label, geometry.text, Qt::AlignTrailing | Qt::AlignVCenter });
 }
 

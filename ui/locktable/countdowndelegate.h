@@ -15,6 +15,7 @@ struct CountdownGeometry {
 /// `textWidth`: room for the longest usual label, so that bars of all rows begin and end alike.
 [[nodiscard]] CountdownGeometry countdownGeometry(
     const LockRecord& lock, const QRect& cell, int textWidth, SteadyTime now);
+void paintCountdownBar(QPainter& painter, const CountdownGeometry& geometry, QColor color);
 /// How long until the bar has lost a pixel or the label changes.
 [[nodiscard]] Milliseconds nextCountdownStep(const LockRecord& lock, int trackWidth, SteadyTime now);
 

@@ -6,6 +6,7 @@
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/recentchangepaint.h"
+#include "locktable/widerowpaint.h"
 #include "table/distincttext.h"
 
 #include <QFontDatabase>
@@ -83,13 +84,11 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const Tone tone = toneOfListRow(model->rows(), index.row());
     if (isSelected)
         painter->fillRect(option.rect, option.palette.brush(group, QPalette::Highlight));
-    else if (model->rows().groupAt(index.row()))
-        painter->fillRect(option.rect, currentColors().alternate);
     if (isSelected && option.rect.left() == 0)
         paintSelectionBar(*painter, option.rect);
     paintCurrentRow(*painter, option, index);
     painter->setFont(option.font);
-    if (!lock) {
+    if (!lock || model->isEvidenceCell(index)) {
         painter->restore();
         return;
     }
@@ -103,7 +102,9 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
         painter->setOpacity(endedRowOpacity(std::chrono::duration_cast<Milliseconds>(model->now() - ending->at)));
     // A lock that ended is not held any longer.
     const SteadyTime time = ending ? ending->at : brief ? brief->at : model->now();
-    const Cell cell { *lock, time, option.rect.adjusted(margin, 0, -margin, 0), text, tone, isSelected, ending, isOwn };
+    const int indent = index.column() == int(LockColumn::Key) ? keyIndentOf(*model, index.row()) : 0;
+    const QRect rect = option.rect.adjusted(margin + indent, 0, -margin, 0);
+    const Cell cell { *lock, time, rect, text, tone, isSelected, ending, isOwn };
     painter->setPen(text);
     paintCell(*painter, option, index, cell);
     painter->restore();

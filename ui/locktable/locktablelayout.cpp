@@ -33,6 +33,10 @@ constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, 
 constexpr int squeezedCharacters = 8; // of key and token
 constexpr int hostAndPidCharacters = 24;
 constexpr int longerKeyCharacters = 8; // that Key keeps free for later keys
+// Beside groups, their names and notes need the room.
+constexpr int groupNoteCharacters = 24;
+constexpr int groupedHolderCharacters = 18;
+constexpr int groupedTokenCharacters = 16;
 constexpr Milliseconds columnRetryInterval { 250 };
 constexpr int extraTextCharacters = 36; // that key, holder and token need beyond their least widths
 
@@ -94,8 +98,7 @@ void LockTableLayout::reset()
         m_isKeyFitted = true;
     }
     m_header->setSortIndicator(int(usualLockSort.column), usualLockSort.order);
-    for (const int section : std::as_const(m_wanted))
-        showByItself(section);
+    showWanted();
     fit();
 }
 
@@ -106,7 +109,8 @@ void LockTableLayout::setWanted(LockColumn column, bool wanted)
         return;
     if (wanted) {
         m_wanted.insert(section);
-        showByItself(section);
+        if (!isGrouped() || column != LockColumn::Waiters)
+            showByItself(section);
     } else {
         m_wanted.remove(section);
     }
@@ -118,6 +122,33 @@ void LockTableLayout::setFamilyRedundant(bool isRedundant)
     if (std::exchange(m_isFamilyRedundant, isRedundant) != isRedundant)
         followContents();
 }
+
+void LockTableLayout::setGrouping(ListGrouping grouping, int stripWidth)
+{
+    m_grouping = grouping;
+    m_wantedStripWidth = stripWidth;
+    showWanted();
+    fit();
+}
+
+void LockTableLayout::showWanted()
+{
+    for (const int section : std::as_const(m_wanted))
+        showByItself(section);
+
+    constexpr int waiters = int(LockColumn::Waiters);
+    const bool isHiddenByHand = m_shownByHand.contains(waiters) && m_header->isSectionHidden(waiters);
+    if (isGrouped() && !isHiddenByHand)
+        showByItself(waiters);
+    if (!m_shownByItself.contains(waiters))
+        return;
+
+    const int from = m_header->visualIndex(waiters);
+    const int ttl = m_header->visualIndex(int(LockColumn::Remaining));
+    m_header->moveSection(from, !isGrouped() ? 1 : from < ttl ? ttl : ttl + 1);
+}
+
+int LockTableLayout::room() const { return m_view->viewport()->width() - m_stripWidth; }
 
 void LockTableLayout::setSettled(bool isSettled)
 {
@@ -136,10 +167,9 @@ void LockTableLayout::followContents()
 {
     const bool isAimedAt
         = static_cast<const LockTableModel*>(m_view->model())->isStill() || (m_isSettled && m_view->underMouse());
-    const bool isRegrouped = m_contents->hasGroups() != m_isFittedToGroups; // only the user changes the grouping
-    if (isAimedAt && !isRegrouped)
+    if (isAimedAt)
         m_retry.start(columnRetryInterval);
-    else if (m_isSettled && !isRegrouped)
+    else if (m_isSettled)
         growFromKey();
     else
         fit();
@@ -247,8 +277,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
     }
     m_header->setSortIndicator(
         columnById(layout.sortColumn), layout.isDescending ? Qt::DescendingOrder : Qt::AscendingOrder);
-    for (const int section : std::as_const(m_wanted))
-        showByItself(section);
+    showWanted();
     fit();
     return true;
 }
@@ -267,7 +296,6 @@ void LockTableLayout::fit()
     if (m_isChanging)
         return;
     const QScopedValueRollback changing(m_isChanging, true);
-    m_isFittedToGroups = m_contents->hasGroups();
     dropColumns();
     if (!m_isKeyFitted)
         return;
@@ -276,7 +304,7 @@ void LockTableLayout::fit()
     int others = 0;
     for (int i = 0; i < lockColumnCount; ++i)
         others += i != key && isShown(i) ? wantedWidth(i) : 0;
-    const int spare = m_view->viewport()->width() - others - wantedKeyWidth() - reserveOfKey();
+    const int spare = room() - others - wantedKeyWidth() - reserveOfKey();
     giveWay(std::max(0, -spare));
 
     // Many libraries append a thread or a counter to a UUID, so the token shares the spare room with the key.
@@ -285,9 +313,9 @@ void LockTableLayout::fit()
     if (spare > 0 && isShown(token) && !m_sizedByHand.contains(token))
         m_header->resizeSection(token, wantedWidth(token) + std::min(spare / 2, charactersWide(longestSuffix)));
     others = m_header->length() - m_header->sectionSize(key);
-    if (m_view->viewport()->width() - others < leastWidth(key))
+    if (room() - others < leastWidth(key))
         return squeeze();
-    m_header->resizeSection(key, m_view->viewport()->width() - others);
+    m_header->resizeSection(key, room() - others);
 
     // A long holder takes the room that the key does not use, and then shortens the token to its usual width.
     widenHolder();
@@ -299,8 +327,8 @@ void LockTableLayout::fit()
 
 void LockTableLayout::widenHolder()
 {
-    // The status of a group begins in this column, and can use any room.
-    const int width = m_contents->hasGroups() ? widestSection : longestHolderWidth();
+    // The evidence of a holder is in this column, and can use any room.
+    const int width = m_grouping == ListGrouping::Holder ? widestSection : longestHolderWidth();
     widen(int(LockColumn::Owner), width, int(LockColumn::Key), keptKeyWidth());
 }
 
@@ -321,7 +349,7 @@ int LockTableLayout::shortage() const
             ? m_header->sectionSize(i)
             : character * lockColumnSpec(LockColumn(i)).window.least + 2 * LockCellDelegate::margin;
     }
-    return int(needed) - m_view->viewport()->width();
+    return int(needed) - room();
 }
 
 void LockTableLayout::showDropped()
@@ -339,6 +367,7 @@ void LockTableLayout::drop(int section)
 void LockTableLayout::dropColumns()
 {
     showDropped();
+    m_stripWidth = m_wantedStripWidth;
     for (const int section : std::as_const(m_shownByItself)) {
         if (tellsNothing(section))
             drop(section);
@@ -350,6 +379,8 @@ void LockTableLayout::dropColumns()
         const int section = int(column);
         // The library matters less than a readable token and holder.
         const bool isLibrary = column == LockColumn::Family;
+        if (!isLibrary && shortage() > 0)
+            m_stripWidth = 0;
         const int reserve = isLibrary ? extraTextCharacters * m_view->fontInfo().pixelSize() / 2 : 0;
         const bool isKept = shortage() + reserve <= 0 && !tellsNothing(section);
         if (!isKept && isShown(section) && !m_sizedByHand.contains(section) && !m_shownByHand.contains(section))
@@ -364,11 +395,10 @@ void LockTableLayout::squeeze()
     constexpr int state = int(LockColumn::State);
     constexpr int token = int(LockColumn::Token);
     const auto isElastic = [this](int section) { return isShown(section) && !m_sizedByHand.contains(section); };
-    if (isElastic(state) && shortage() > charactersWide(squeezedCharacters))
+    if (isElastic(state) && !isGrouped() && shortage() > charactersWide(squeezedCharacters))
         m_header->resizeSection(state, narrowestSection);
     const int least = charactersWide(squeezedCharacters);
-    const auto roomOfKey
-        = [this] { return m_view->viewport()->width() - m_header->length() + m_header->sectionSize(key); };
+    const auto roomOfKey = [this] { return room() - m_header->length() + m_header->sectionSize(key); };
     if (isElastic(token))
         m_header->resizeSection(token, std::max(least, (roomOfKey() + m_header->sectionSize(token)) * 2 / 5));
     m_header->resizeSection(key, std::max(least, roomOfKey()));
@@ -400,16 +430,16 @@ void LockTableLayout::giveWay(int missing)
 /// Takes up to `pixels` from the wanted widths, in proportion to what each section can spare. Returns how many.
 int LockTableLayout::shrink(const QList<int>& sections, int pixels)
 {
-    int room = 0;
+    int spare = 0;
     for (const int section : sections)
-        room += wantedWidth(section) - leastWidth(section);
+        spare += wantedWidth(section) - leastWidth(section);
 
-    const double share = room > 0 ? std::min(1.0, double(pixels) / room) : 0;
+    const double share = spare > 0 ? std::min(1.0, double(pixels) / spare) : 0;
     for (const int section : sections) {
         const int give = wantedWidth(section) - leastWidth(section);
         m_header->resizeSection(section, wantedWidth(section) - int(std::ceil(share * give)));
     }
-    return std::min(pixels, room);
+    return std::min(pixels, spare);
 }
 
 // A section that is being hidden has lost its width first.
@@ -426,7 +456,9 @@ bool LockTableLayout::isEmptyColumn(int section) const
 bool LockTableLayout::tellsNothing(int section) const
 {
     if (section == int(LockColumn::Family))
-        return m_isFamilyRedundant;
+        return m_isFamilyRedundant || isGrouped();
+    if (section == int(LockColumn::Waiters) && isGrouped())
+        return false;
 
     const bool hasOnlyDashes
         = section == int(LockColumn::Waiters) && m_contents->textWidth(LockColumn::Waiters).value_or(0) == 0;
@@ -437,6 +469,8 @@ bool LockTableLayout::tellsNothing(int section) const
 int LockTableLayout::keptKeyWidth() const
 {
     const int waiters = charactersWide(lockColumnSpec(LockColumn::Waiters).window.least);
+    if (isGrouped())
+        return wantedKeyWidth() + charactersWide(groupNoteCharacters);
     return wantedKeyWidth() + (isShown(int(LockColumn::Waiters)) ? 0 : waiters);
 }
 
@@ -500,6 +534,12 @@ bool LockTableLayout::isDefaultWidth(int section, int width) const
 
 int LockTableLayout::wantedWidth(int section) const
 {
+    if (isGrouped() && !m_sizedByHand.contains(section)) {
+        const int characters = section == int(LockColumn::Owner) ? groupedHolderCharacters
+            : section == int(LockColumn::Token)                  ? groupedTokenCharacters
+                                                                 : 0;
+        return std::max(leastWidth(section), charactersWide(characters));
+    }
     if (section == int(LockColumn::Token) && !m_sizedByHand.contains(section)) {
         const QFontMetrics metrics(LockCellDelegate::tokenFont(m_view->font()));
         return metrics.horizontalAdvance(QStringLiteral("00000000-0000-0000-0000-0000000000000"))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "table/lockcolumn.h"
+#include "table/lockgrouper.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -36,6 +37,9 @@ public:
     void setWanted(LockColumn column, bool wanted);
     /// Hides the Library column while all rows have the same value, unless the user has chosen or resized it.
     void setFamilyRedundant(bool isRedundant);
+    /// With groups or holders, no column appears by itself: Waiters is there from the start, and Library is not. The
+    /// columns leave `stripWidth` pixels free at their right, unless the table is too narrow.
+    void setGrouping(ListGrouping grouping, int stripWidth);
     /// True fits the columns to the present rows for the last time. False lets them follow the rows freely again.
     void setSettled(bool isSettled);
     [[nodiscard]] QMenu* menu() const { return m_menu; }
@@ -52,10 +56,13 @@ private:
     void showFromKey(int section);
     void widen(int section, int width, int giver, int keptWidth);
     void showByItself(int section);
+    void showWanted();
     void buildMenu();
     void buildSortMenu();
     void updateMenu();
     void sectionResized(int section, int before, int after);
+    [[nodiscard]] bool isGrouped() const { return m_grouping != ListGrouping::None; }
+    [[nodiscard]] int room() const; ///< for all columns, in pixels
     [[nodiscard]] bool isShown(int section) const;
     [[nodiscard]] bool isEmptyColumn(int section) const;
     [[nodiscard]] bool tellsNothing(int section) const;
@@ -89,10 +96,12 @@ private:
     QSet<int> m_sizedByHand;
     QSet<int> m_dropped; ///< hidden for lack of room or of contents; saved as shown
     QSet<int> m_shownByHand; ///< never dropped
+    ListGrouping m_grouping = ListGrouping::None;
+    int m_wantedStripWidth = 0;
+    int m_stripWidth = 0;
     bool m_isFamilyRedundant = false;
     bool m_isKeyFitted = true;
     bool m_isSettled = false;
-    bool m_isFittedToGroups = false;
     bool m_isChanging = false; // by us, not by hand
 };
 

@@ -7,6 +7,7 @@
 #include "locktable/grouprows.h"
 #include "locktable/lockcells.h"
 #include "table/lockview.h"
+#include "trends/grouppasts.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -27,6 +28,9 @@ constexpr auto structureInterval = 100ms;
 // What has to be placed in a large table must fit between two frames: less at once, more often.
 constexpr qsizetype largeTable = 200'000;
 constexpr auto largeStructureInterval = 50ms;
+// Groups sum up locks that come and go many times a second, and each change repaints all their rows.
+constexpr auto groupedStructureInterval = 500ms;
+constexpr qsizetype mostGroupedChanges = 1000; // that wait for so long
 constexpr auto ghostInterval = 250ms;
 constexpr auto briefInterval = 1s;
 constexpr auto recountInterval = 250ms;
@@ -50,7 +54,14 @@ public:
     void relayOut(qsizetype mostNewRows, const std::function<void()>& change);
     void setRowCount(qsizetype count);
     void appendRows(qsizetype count, const std::function<void()>& append);
-    void expandGroupsOf(const QList<LockId>& ids);
+    [[nodiscard]] qsizetype mostNewRowsOf(const LockViewPlan& plan, qsizetype keptLocks) const;
+    void changeSections(qsizetype mostNewRows, const std::function<void()>& change);
+    [[nodiscard]] bool isCalm() const { return view.grouper() && view.pendingCount() < mostGroupedChanges; }
+    [[nodiscard]] bool hasStaleNumbers() const;
+    [[nodiscard]] ListGrouping arrangedGrouping() const
+    {
+        return grouping == ListGrouping::LockGroup && !filter.isEmpty() ? ListGrouping::None : grouping;
+    }
     // The runs of a plan are rows of the LockView, which begin below the pinned rows.
     void beforeRemoval(const RowRun& run) override { q->beginRemoveRows({}, listRow(run.first), listRow(run.last())); }
     void afterRemoval() override { q->endRemoveRows(); }
@@ -85,12 +96,14 @@ public:
     const Clock& clock;
     LockView view;
     ListRows rows { view };
-    GroupRows groupRows;
+    GroupRows groupRows { rows.sections() };
     LockFilter filter; // as asked for; the view's may lag behind
     LockSort sort;
     QList<ExtraRow> matches; // of the search, including those whose keys have a lock row now
     ListGrouping grouping = ListGrouping::None;
     std::function<QList<LockId>()> keptVisible;
+    std::function<QSet<ListGroup>()> selectedGroups;
+    std::shared_ptr<const HolderRows> holderRows;
     QTimer structureTimer;
     QTimer reviewTimer;
     QTimer ghostTimer;
@@ -134,31 +147,46 @@ void LockTableModel::Private::structureSoon()
         || !(view.hasPendingStructure() || hasNewGroups || hasNewValues || rows.pinned().hasPendingRows()))
         return;
     const bool isLarge = view.totalCount() > largeTable;
-    const auto interval = isLarge ? largeStructureInterval : structureInterval;
+    const auto interval = isCalm() ? groupedStructureInterval : isLarge ? largeStructureInterval : structureInterval;
     const auto elapsed = sinceStructure.isValid() ? Milliseconds(sinceStructure.elapsed()) : interval;
+    const auto wait = std::max<Milliseconds>(interval - elapsed, 0ms);
+    const bool isTimerTooLate = view.grouper() && structureTimer.remainingTimeAsDuration() > wait + structureInterval;
     if (elapsed >= interval && !isLarge)
         changeStructure();
-    else if (!structureTimer.isActive()) // input comes in between
-        structureTimer.start(std::max<Milliseconds>(interval - elapsed, 0ms));
+    else if (!structureTimer.isActive() || isTimerTooLate) // input comes in between
+        structureTimer.start(wait);
+}
+
+/// The groups that filled the table of numbers may be gone, like the workers of earlier deployments.
+bool LockTableModel::Private::hasStaleNumbers() const
+{
+    return view.grouper() && view.grouper()->isFull()
+        && rows.sections().sections().size() < LockGrouper::mostGroups / 2;
 }
 
 void LockTableModel::Private::changeStructure(bool evenIfHeld)
 {
     structureTimer.stop();
-    if (std::exchange(hasNewValues, false))
+    if (std::exchange(hasNewValues, false)) {
+        if (view.grouper())
+            sinceStructure.start();
+        rows.sections().forgetFigures();
         announceValues(0, q->rowCount() - 1);
+    }
 
     const bool hasUnplacedRows = hasNewGroups || rows.hasNewcomers() || rows.pinned().hasPendingRows();
     if (((isStill || isFrozen) && !evenIfHeld) || !(view.hasPendingStructure() || hasUnplacedRows))
         return;
-    if (view.pendingCount() > pendingLimit) {
+    const bool needsNewNumbers = hasStaleNumbers() && !isArranging && !evenIfHeld;
+    if (view.pendingCount() > pendingLimit || needsNewNumbers) {
         if (!isArranging)
             rearrange();
         return;
     }
     sinceStructure.start();
     LockViewPlan plan = view.plan(clock.now());
-    if (!plan.isEmpty() || hasUnplacedRows)
+    const bool hasNewCounts = view.grouper() && view.ghostCount() > 0; // an ended lock keeps its row for a while
+    if (!plan.isEmpty() || hasUnplacedRows || hasNewCounts)
         announce(std::move(plan));
 }
 
@@ -186,18 +214,42 @@ void LockTableModel::Private::carryOut(LockViewPlan plan)
         return;
     }
 
-    const bool isRearrangement = plan.isRearrangement;
-    const auto locks = qsizetype(isRearrangement ? plan.next.size() : plan.entering.size());
-    const qsizetype unpinnedRows = rows.sections().rowCount() - rows.sections().firstRow();
-    const qsizetype mostLockRows
-        = (isRearrangement ? std::max<qsizetype>(locks - unpinnedRows, 0) : locks) + rows.pinned().waitingCount();
-    const QList<LockId> kept = isRearrangement && keptVisible ? keptVisible() : QList<LockId>();
-    relayOut(mostLockRows + std::min(locks, LockGrouper::mostGroups + 1), [&] {
+    const QList<LockId> kept = view.grouper() && keptVisible ? keptVisible() : QList<LockId>();
+    rows.sections().setSelectedGroups(selectedGroups ? selectedGroups() : QSet<ListGroup>());
+    relayOut(mostNewRowsOf(plan, kept.size()), [&] {
         view.carryOut(std::move(plan));
-        expandGroupsOf(kept);
         rows.placePinned();
         rows.update();
+        if (rows.sections().reveal(kept))
+            rows.update();
         refreshPinned();
+    });
+}
+
+qsizetype LockTableModel::Private::mostNewRowsOf(const LockViewPlan& plan, qsizetype keptLocks) const
+{
+    const auto locks = qsizetype(plan.isRearrangement ? plan.next.size() : plan.entering.size());
+    const qsizetype unpinnedRows = rows.sections().rowCount() - rows.sections().firstRow();
+    const qsizetype lockRows
+        = (plan.isRearrangement ? std::max<qsizetype>(locks - unpinnedRows, 0) : locks) + rows.pinned().waitingCount();
+    if (!view.grouper())
+        return lockRows;
+
+    // The room is needed only to follow the selection, and making it for a million locks would delay a frame.
+    if (q->persistentIndexList().isEmpty())
+        return 0;
+
+    constexpr qsizetype rowsOfShortenedGroup = ListSection::notableLocks + 2;
+    const qsizetype groups = locks + rows.sections().sections().size() + rows.sections().recentCount();
+    return lockRows + keptLocks + rowsOfShortenedGroup * std::min(groups, LockGrouper::mostGroups + 1);
+}
+
+void LockTableModel::Private::changeSections(qsizetype mostNewRows, const std::function<void()>& change)
+{
+    rows.sections().setSelectedGroups(selectedGroups ? selectedGroups() : QSet<ListGroup>());
+    relayOut(mostNewRows + mostNewRowsOf({}, 0), [&] {
+        change();
+        rows.update();
     });
 }
 
@@ -265,17 +317,9 @@ void LockTableModel::Private::appendRows(qsizetype count, const std::function<vo
     afterInsertion();
 }
 
-void LockTableModel::Private::expandGroupsOf(const QList<LockId>& ids)
-{
-    for (const LockId& id : ids) {
-        if (const qsizetype row = view.grouper() ? view.rowOf(id) : -1; row >= 0)
-            rows.sections().setExpanded(view.grouper()->group(view.groupAt(row)), true);
-    }
-}
-
 void LockTableModel::Private::scheduleRecounts()
 {
-    if (!isStill && grouping == ListGrouping::None)
+    if (!isStill)
         recountTimer.stop();
     else if (!recountTimer.isActive())
         recountTimer.start();
@@ -297,11 +341,6 @@ void LockTableModel::Private::recount()
 {
     if (isFrozen || isArranging)
         return;
-    // The groups that filled the table of numbers may be gone, like the workers of earlier deployments.
-    const bool hasStaleNumbers
-        = view.grouper() && view.grouper()->isFull() && rows.sections().sections().size() < LockGrouper::mostGroups / 2;
-    if (hasStaleNumbers && !isStill)
-        return rearrange();
 
     const QList<ListSection> missing = rows.countWaiting(clock.now());
     const bool isLastPart = rows.count() == rows.sections().rowCount();
@@ -354,9 +393,9 @@ void LockTableModel::Private::announceChangedValues(int first, int last)
 
 void LockTableModel::Private::rearrange()
 {
-    LockArrangement job = view.beginArrangement(filter, sort, clock.now(), grouping);
+    LockArrangement job = view.beginArrangement(filter, sort, clock.now(), arrangedGrouping());
     const quint64 mine = ++generation;
-    if (view.totalCount() <= (grouping == ListGrouping::None ? workerLimit : groupedWorkerLimit)) {
+    if (view.totalCount() <= (job.grouper ? groupedWorkerLimit : workerLimit)) {
         arrange(job);
         arrangementFinished(mine, std::move(job));
         return;
@@ -373,6 +412,7 @@ void LockTableModel::Private::arrangementFinished(quint64 finished, LockArrangem
     if (view.totalCount() > 0)
         sinceStructure.start();
     announce(view.adopt(std::move(arrangement), clock.now()));
+    view.setHolderRows(holderRows); // they may be newer than the arrangement
     sampleBrief();
     setArranging(false);
     structureSoon();
@@ -508,6 +548,7 @@ void LockTableModel::apply(LockDelta&& delta)
         d->view.clear();
         d->rows.clear();
         d->matches.clear();
+        d->holderRows.reset();
         ++d->generation;
         d->setArranging(false);
         endResetModel();
@@ -518,8 +559,10 @@ void LockTableModel::apply(LockDelta&& delta)
     const ListSections& sections = d->rows.sections();
     if (changed && !sections.isGrouped())
         d->announceChangedValues(d->listRow(changed->first), d->listRow(changed->second));
-    else if (changed && std::ranges::any_of(sections.sections(), &ListSection::isExpanded))
-        d->announceChangedValues(0, rowCount() - 1);
+    else if (changed && (d->isStill || d->isFrozen)) // the user must see the hold that a click would select
+        d->announceValues(0, rowCount() - 1);
+    else if (changed)
+        d->hasNewValues = true;
     const qsizetype countedOwnLocks = d->rows.pinned().countedLocks();
     d->refreshPinned();
     d->announceValues(0, d->listRow(0) - 1);
@@ -540,6 +583,8 @@ void LockTableModel::setStill(bool still)
     const bool wasStill = std::exchange(d->isStill, still);
     d->isBriefExempt = false;
     d->scheduleRecounts();
+    if (still && d->hasNewValues)
+        d->changeStructure(); // only announces them
     if (wasStill && !still) {
         d->changeStructure();
         (void)d->rows.countWaiting(now());
@@ -638,7 +683,8 @@ void LockTableModel::setGrouping(ListGrouping grouping)
     if (std::exchange(d->grouping, grouping) == grouping)
         return;
     d->rows.sections().forgetExpansions();
-    d->scheduleRecounts();
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, lockColumnCount - 1);
+    Q_EMIT groupingChanged();
     d->applyBriefFolding();
 }
 
@@ -652,10 +698,15 @@ void LockTableModel::setExpanded(const ListGroup& group, bool isExpanded)
     const ListSection* section = d->rows.sections().sectionOf(wanted);
     if (!section || section->isPlain || section->isExpanded == isExpanded)
         return;
-    d->relayOut(isExpanded ? section->lockRows : 0, [&] {
-        d->rows.sections().setExpanded(wanted, isExpanded);
-        d->rows.update();
-    });
+    d->changeSections(isExpanded ? section->lockRows : 0, [&] { d->rows.sections().setExpanded(wanted, isExpanded); });
+}
+
+void LockTableModel::listAll(const ListGroup& group)
+{
+    const ListGroup wanted = group;
+    settle();
+    if (const ListSection* section = d->rows.sections().sectionOf(wanted); section && !section->isPlain)
+        d->changeSections(section->lockRows, [&] { d->rows.sections().listAll(wanted); });
 }
 
 void LockTableModel::reveal(const QList<LockId>& ids)
@@ -663,15 +714,46 @@ void LockTableModel::reveal(const QList<LockId>& ids)
     if (std::ranges::all_of(ids, [this](LockId id) { return rowOf(id) >= 0; }))
         return;
     settle();
-    if (!d->rows.sections().isGrouped())
-        return;
-    d->relayOut(d->view.rowCount(), [&] {
-        d->expandGroupsOf(ids);
-        d->rows.update();
-    });
+    if (d->rows.sections().isGrouped())
+        d->changeSections(d->view.rowCount(), [&] { d->rows.sections().reveal(ids); });
 }
 
 void LockTableModel::setKeptVisible(std::function<QList<LockId>()> ids) { d->keptVisible = std::move(ids); }
+
+void LockTableModel::setSelectedGroups(std::function<QSet<ListGroup>()> groups)
+{
+    d->selectedGroups = std::move(groups);
+}
+
+void LockTableModel::setActivity(const ActivityTable& table)
+{
+    const bool hadActivity = d->groupRows.hasActivity();
+    d->groupRows.setActivity(table);
+    const bool hasOtherRows = d->rows.sections().setPasts(groupPastsOf(table));
+    if (d->grouping != ListGrouping::LockGroup)
+        return;
+
+    if (hadActivity || d->groupRows.hasActivity())
+        d->announceValues(0, rowCount() - 1);
+    d->hasNewGroups = d->hasNewGroups || hasOtherRows;
+    d->structureSoon();
+}
+
+void LockTableModel::setHolderRows(std::shared_ptr<const HolderRows> rows)
+{
+    d->holderRows = std::move(rows);
+    d->view.setHolderRows(d->holderRows);
+    if (d->grouping != ListGrouping::Holder)
+        return;
+
+    d->announceValues(0, rowCount() - 1);
+    d->structureSoon();
+}
+
+bool LockTableModel::isEvidenceCell(const QModelIndex& index) const
+{
+    return d->grouping == ListGrouping::Holder && index.column() == int(LockColumn::Owner);
+}
 
 void LockTableModel::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
 {
@@ -723,6 +805,12 @@ int LockTableModel::rowOf(LockId id) const
 }
 
 qsizetype LockTableModel::totalCount() const { return d->view.totalCount(); }
+
+qsizetype LockTableModel::shownTotalCount() const
+{
+    const bool areGroupsCurrent = d->isCalm() && d->filter.isEmpty() && !d->isFrozen && !d->isArranging;
+    return areGroupsCurrent ? d->rows.sections().heldCount() + d->rows.pinned().countedLocks() : totalCount();
+}
 
 qsizetype LockTableModel::stuckCount() const { return d->view.stuckCount(); }
 
@@ -789,10 +877,12 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
         return d->cells.ofBrief(*brief, column, role, now());
     if (const ListSection* section = d->rows.groupAt(index.row()))
         return d->groupRows.data(*section, column, role, now());
+    if (const ListSection* section = d->rows.restAt(index.row()))
+        return d->groupRows.restData(*section, column, role);
     const LockRecord* lock = recordAt(index.row());
     if (const ExtraRow* extra = d->rows.extraAt(index.row()); extra && !lock)
         return LockCells::ofMatch(*extra, column, role);
-    if (!lock)
+    if (!lock || isEvidenceCell(index))
         return {};
     const LockEnding* end = ending(index.row());
     return end ? d->cells.ofEnded(*end, column, role, now()) : d->cells.ofLock(*lock, column, role, now());
@@ -807,14 +897,24 @@ Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
     if (d->rows.pinned().contains(row) || d->rows.briefAt(row))
         return flags;
 
-    const bool isSelectable = (recordAt(row) || d->rows.groupAt(row) || d->rows.extraAt(row)) && !isGhost(row);
+    const bool isSelectable
+        = (recordAt(row) || d->rows.groupAt(row) || d->rows.restAt(row) || d->rows.extraAt(row)) && !isGhost(row);
     return isSelectable ? flags : flags & ~Qt::ItemIsSelectable;
 }
 
 QVariant LockTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     const bool isColumn = orientation == Qt::Horizontal && section >= 0 && section < lockColumnCount;
-    return isColumn ? LockCells::ofHeader(LockColumn(section), role) : QVariant();
+    if (!isColumn)
+        return {};
+
+    const auto column = LockColumn(section);
+    const bool isOfHolders = d->grouping == ListGrouping::Holder && role != Qt::TextAlignmentRole;
+    if (isOfHolders && column == LockColumn::Key)
+        return LockCells::ofHeader(LockColumn::Owner, role);
+    if (isOfHolders && column == LockColumn::Owner)
+        return role == Qt::DisplayRole || role == Qt::AccessibleTextRole ? tr("Evidence") : QVariant();
+    return LockCells::ofHeader(column, role);
 }
 
 } // namespace lockscope

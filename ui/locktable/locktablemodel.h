@@ -16,6 +16,7 @@
 
 namespace lockscope {
 
+struct ActivityTable;
 class GroupRows;
 class LockTrends;
 
@@ -51,14 +52,21 @@ public:
     [[nodiscard]] LockSort sortSpec() const;
     void sort(int column, Qt::SortOrder order = Qt::AscendingOrder) override;
 
-    void setGrouping(ListGrouping grouping); ///< arranged like a filter
+    /// Arranged like a filter. While there is a filter, a list by lock group has the matching locks without groups.
+    void setGrouping(ListGrouping grouping);
     [[nodiscard]] ListGrouping grouping() const;
     void setExpanded(const ListGroup& group, bool isExpanded);
-    /// Expands the groups of these locks.
+    void listAll(const ListGroup& group); ///< expands it, and no longer shortens it
+    /// Gives these locks rows, although their groups are collapsed or shortened.
     void reveal(const QList<LockId>& ids);
-    /// A new filter or grouping expands the groups of the locks that this function returns. Their brief rows outlast a
-    /// refresh.
+    /// The locks that this function returns keep their rows in every grouping, and their brief rows outlast a refresh.
     void setKeptVisible(std::function<QList<LockId>()> ids);
+    void setSelectedGroups(std::function<QSet<ListGroup>()> groups); ///< for ListSections::setSelectedGroups()
+    /// The last two minutes, which give lock groups their charts and notes, and rows while they are free.
+    void setActivity(const ActivityTable& table);
+    void setHolderRows(std::shared_ptr<const HolderRows> rows); ///< as LockView::setHolderRows()
+    /// In a list by holder, the Holder column has the evidence of each holder, and nothing for a lock.
+    [[nodiscard]] bool isEvidenceCell(const QModelIndex& index) const;
     /// As GroupRows::setTrends(). Lock groups with a problem come first.
     void setTrends(const LockTrends* trends, const QHash<std::pair<qint32, QByteArray>, qint64>& standbys);
     void setSearching(bool isSearching); ///< see LockView::setSearching()
@@ -70,9 +78,11 @@ public:
     /// Valid until the next apply(); null beyond the end, and for a row that is not a lock.
     [[nodiscard]] const LockRecord* recordAt(int row) const;
     [[nodiscard]] const LockRecord* record(LockId id) const; ///< null when it is gone; also of filtered rows
-    /// -1 when gone, filtered or in a collapsed group. The watch's id of an own hold leads to its pinned row.
+    /// -1 when gone, filtered or not listed by its group. The watch's id of an own hold leads to its pinned row.
     [[nodiscard]] int rowOf(LockId id) const;
     [[nodiscard]] qsizetype totalCount() const; ///< before the filter
+    /// The same, but it agrees with the counts of the groups instead of changing with each short hold.
+    [[nodiscard]] qsizetype shownTotalCount() const;
     [[nodiscard]] qsizetype stuckCount() const; ///< that may be stuck, before the filter
     /// Whether brief holds are kept out of the sort order while there is no filter or grouping. Off at first.
     void foldBrief(bool fold);
@@ -118,6 +128,7 @@ Q_SIGNALS:
     void countsChanged(); ///< rowCount() or totalCount() may have changed
     void structureAboutToChange(); ///< rows will come, go or move in the next few signals
     void structureChanged(); ///< they have
+    void groupingChanged(); ///< before the rows are arranged
     void arrangingChanged(bool arranging);
     void ownHoldMissing(quint64 id); ///< the watch has stopped listing an own hold that has not ended
 

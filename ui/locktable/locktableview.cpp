@@ -14,6 +14,7 @@
 #include "locktable/locktablelayout.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/pointerguard.h"
+#include "locktable/ratestrip.h"
 #include "locktable/recentchangepaint.h"
 #include "locktable/scrollanchor.h"
 #include "locktable/selectedholds.h"
@@ -54,7 +55,9 @@ public:
     bool toggleGroup(int row); ///< whether the row is a group
     bool moveInGroups(int key); ///< whether the key is one for groups
     void takeUserChoice();
-    void paintWideRows();
+    void listRest(int row, bool movesOn);
+    void followGrouping();
+    void paintWideRows(const QRegion& exposed);
     void setRowHeight();
     void tick();
     void structureAboutToChange();
@@ -87,6 +90,7 @@ public:
     FrameClock* clock;
     PointerGuard* guard = nullptr;
     std::unique_ptr<SelectedHolds> holds;
+    std::unique_ptr<RateStrip> rates;
     LockTableLayout* layout = nullptr;
     QTimer visibleTimer;
     QString emptyTitle;
@@ -99,6 +103,7 @@ public:
     int movingCues = 0; // in the visible rows, at the last frame
     bool isChanging = false;
     bool isPaused = false;
+    bool isLinkPressed = false; // that press began no range
 };
 
 LockTableView::Private::Private(LockTableView* view, LockTableModel* model_)
@@ -144,6 +149,16 @@ void LockTableView::Private::setUpView()
     setRowHeight();
     layout = new LockTableLayout(q);
     q->setSortingEnabled(true);
+    rates = std::make_unique<RateStrip>(*q, *model);
+    connect(q->horizontalHeader(), &QHeaderView::sectionResized, q, [this] { rates->placeTitle(); });
+    if (model->grouping() != ListGrouping::None)
+        followGrouping();
+}
+
+void LockTableView::Private::followGrouping()
+{
+    layout->setGrouping(model->grouping(), rates->wantedWidth());
+    rates->placeTitle();
 }
 
 void LockTableView::Private::connectModel()
@@ -158,6 +173,10 @@ void LockTableView::Private::connectModel()
     connect(model, &QAbstractItemModel::dataChanged, q, frameSoon);
     connect(model, &LockTableModel::structureChanged, q, frameSoon);
     model->setKeptVisible([view = QPointer(q)] { return view ? view->selectedHolds().lockRows() : QList<LockId>(); });
+    model->setSelectedGroups(
+        [view = QPointer(q)] { return view ? view->selectedHolds().groupRows() : QSet<ListGroup>(); });
+    connect(model, &LockTableModel::groupingChanged, q, [this] { followGrouping(); });
+    connect(model, &QAbstractItemModel::dataChanged, q, [this] { q->viewport()->update(rates->rect()); });
     connect(q, &QAbstractItemView::doubleClicked, q, [this](const QModelIndex& index) {
         if (!toggleGroup(index.row()))
             activate(index.row());
@@ -173,6 +192,8 @@ bool LockTableView::Private::activate(int row)
         Q_EMIT q->matchActivated(row);
     else if (model->rows().groupAt(row))
         Q_EMIT q->groupActivated();
+    else if (model->rows().restAt(row))
+        listRest(row, true);
     else
         return false;
     return true;
@@ -181,11 +202,21 @@ bool LockTableView::Private::activate(int row)
 bool LockTableView::Private::toggleGroup(int row)
 {
     const ListSection* section = model->rows().groupAt(row);
-    if (!section)
+    if (!section || section->isPlain)
         return false;
     model->setExpanded(section->group, !section->isExpanded);
-    takeUserChoice(); // a selected group stands for its locks only while it is collapsed
+    takeUserChoice(); // selected locks may have lost their rows
     return true;
+}
+
+/// With `movesOn`, the keyboard goes on with the lock that takes the place of the row.
+void LockTableView::Private::listRest(int row, bool movesOn)
+{
+    const ListGroup group = model->rows().restAt(row)->group;
+    const qsizetype offset = row - model->rows().restAt(row)->row;
+    model->listAll(group);
+    if (const ListSection* section = model->rows().sections().sectionOf(group); section && movesOn)
+        q->setCurrentIndex(model->index(int(std::min(section->row + offset, section->endRow() - 1)), firstColumn()));
 }
 
 bool LockTableView::Private::moveInGroups(int key)
@@ -196,7 +227,9 @@ bool LockTableView::Private::moveInGroups(int key)
     if (!section || (!opens && key != Qt::Key_Left && key != Qt::Key_Minus))
         return false;
 
-    if (section->row == row && section->isExpanded != opens)
+    if (opens && model->rows().restAt(row))
+        listRest(row, true);
+    else if (section->row == row && section->isExpanded != opens)
         toggleGroup(row);
     else if (!opens)
         q->setCurrentIndex(model->index(int(section->row), firstColumn()));
@@ -211,18 +244,26 @@ void LockTableView::Private::takeUserChoice()
     Q_EMIT q->selectedLocksChanged();
 }
 
-void LockTableView::Private::paintWideRows()
+void LockTableView::Private::paintWideRows(const QRegion& exposed)
 {
+    const ListSections& sections = model->rows().sections();
+    const bool paintsRates = exposed.intersects(rates->rect());
+    if (!paintsRates && !sections.isGrouped() && model->rowCount() <= sections.rowCount())
+        return;
+
     QPainter painter(q->viewport());
     const auto [first, last] = visibleRows();
     for (int row = first; row <= last; ++row) {
-        if (model->recordAt(row))
+        const QRect rect(0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row));
+        const bool hasWideParts = sections.isGrouped() || paintsRates || !model->recordAt(row);
+        if (!hasWideParts || !exposed.intersects(rect))
             continue;
+
         const bool isSelected = q->selectionModel()->isSelected(model->index(row, firstColumn()));
-        const WideRow area { .rect = { 0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row) },
-            .cellOf = [this, row](LockColumn column) { return q->visualRect(model->index(row, int(column))); },
-            .selectedText = isSelected ? q->palette().color(QPalette::HighlightedText) : QColor() };
-        paintWideRow(painter, area, *model, row);
+        const auto cellOf = [this, row](LockColumn column) { return q->visualRect(model->index(row, int(column))); };
+        paintWideRow(painter, { rect, cellOf, exposed, isSelected }, *model, row);
+        if (paintsRates)
+            rates->paintRow(painter, row, isSelected);
     }
 }
 
@@ -459,8 +500,24 @@ LockId LockTableView::currentLock() const
 
 void LockTableView::selectLock(LockId id)
 {
+    if (d->model->rows().sections().isGrouped())
+        d->model->reveal({ id });
     if (const LockRecord* lock = d->model->recordAt(d->model->rowOf(id)))
         selectHolds({ *lock });
+}
+
+void LockTableView::selectGroup(const ListGroup& group)
+{
+    selectionModel()->clear();
+    d->model->settle();
+    if (const ListSection* section = d->model->rows().sections().sectionOf(group))
+        setCurrentIndex(d->model->index(int(section->row), d->firstColumn()));
+}
+
+QModelIndex LockTableView::indexAt(const QPoint& point) const
+{
+    const bool isOnChart = d && d->rates && point.x() >= horizontalHeader()->length() && !d->rates->rect().isEmpty();
+    return QTableView::indexAt(isOnChart ? QPoint(horizontalHeader()->length() - 1, point.y()) : point);
 }
 
 void LockTableView::selectHolds(const QList<SharedLock>& holds)
@@ -703,13 +760,19 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
         event->setModifiers(event->modifiers() & ~Qt::ShiftModifier);
     const bool isPlainClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
     d->guard->freeze().hold();
+    d->isLinkPressed = isPlainClick && d->model->rows().restAt(row);
+    if (d->isLinkPressed)
+        return d->listRest(row, false);
+
+    // The card that opens with the selection moves the columns.
+    const bool isOnArrow = groupArrowRect(visualRect(d->model->index(row, int(LockColumn::Key)))).contains(point);
     QTableView::mousePressEvent(event);
     if (!isPlainClick)
         return;
 
     // A click on a selected row chooses its current holder.
     d->holds->forget(row);
-    if (!groupArrowRect(viewport()->rect()).contains(point) || !d->toggleGroup(row))
+    if (!isOnArrow || !d->toggleGroup(row))
         d->takeUserChoice();
     Q_EMIT rowChosen();
 }
@@ -718,13 +781,14 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
 void LockTableView::mouseMoveEvent(QMouseEvent* event)
 {
     const bool isOverSkippedRow = d->isSkippedByRanges(rowAt(event->position().toPoint().y()));
-    if (event->buttons() == Qt::NoButton || !isOverSkippedRow)
+    if (event->buttons() == Qt::NoButton || !(isOverSkippedRow || d->isLinkPressed))
         QTableView::mouseMoveEvent(event);
 }
 
 void LockTableView::mouseReleaseEvent(QMouseEvent* event)
 {
-    QTableView::mouseReleaseEvent(event);
+    if (!std::exchange(d->isLinkPressed, false))
+        QTableView::mouseReleaseEvent(event);
     d->guard->freeze().review();
 }
 
@@ -744,8 +808,7 @@ void LockTableView::paintEvent(QPaintEvent* event)
 {
     static_cast<LockCellDelegate*>(itemDelegate())->forgetVisibleTexts();
     QTableView::paintEvent(event);
-    if (d->model->rows().sections().isGrouped() || d->model->rowCount() > d->model->rows().sections().rowCount())
-        d->paintWideRows();
+    d->paintWideRows(event->region());
     if (!d->hasOtherRows()) {
         if (!d->emptyTitle.isEmpty())
             d->paintEmptyText();
@@ -757,9 +820,16 @@ void LockTableView::paintEvent(QPaintEvent* event)
 void LockTableView::resizeEvent(QResizeEvent* event)
 {
     QTableView::resizeEvent(event);
-    if (event->size().width() != event->oldSize().width()) // the Activity pane changes the height by itself
+    if (event->size().width() != event->oldSize().width()) // a message can change the height by itself
         d->layout->fit();
     d->visibleTimer.start();
+}
+
+void LockTableView::updateGeometries()
+{
+    QTableView::updateGeometries();
+    if (d && d->rates)
+        d->rates->placeTitle();
 }
 
 void LockTableView::changeEvent(QEvent* event)
@@ -767,6 +837,8 @@ void LockTableView::changeEvent(QEvent* event)
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         d->setRowHeight();
+    if (event->type() == QEvent::FontChange && d->rates && d->model->grouping() != ListGrouping::None)
+        d->followGrouping();
 }
 
 void LockTableView::scrollContentsBy(int dx, int dy)
@@ -787,6 +859,8 @@ void LockTableView::rowsAboutToBeRemoved(const QModelIndex& parent, int start, i
 void LockTableView::selectionChanged(const QItemSelection& selected, const QItemSelection& deselected)
 {
     QTableView::selectionChanged(selected, deselected);
+    if (d->rates)
+        viewport()->update(d->rates->rect());
     // Commits the deselection of such a row. The next Shift+key would otherwise undo it, although its range skips the
     // row.
     if (!d->isChanging && selected.isEmpty() && !deselected.isEmpty()

@@ -11,6 +11,7 @@
 
 namespace lockscope {
 
+struct ListGroup;
 class LockTableModel;
 class SelectedHolds;
 
@@ -30,6 +31,7 @@ public:
     void selectLock(LockId id);
     /// Selects the rows of these locks, and remembers these very holds. The first one becomes current.
     void selectHolds(const QList<SharedLock>& holds);
+    void selectGroup(const ListGroup& group); ///< its own row, or that of its only lock; nothing if it has neither
     void deselectRow(int row); ///< the row does not remain current either
     /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected. The selection
     /// never passes between an own hold and another one, nor to or from a brief row.
@@ -56,6 +58,8 @@ public:
     [[nodiscard]] QMenu* columnMenu() const;
     /// Menu that sorts by each column, up or down; owned by the view.
     [[nodiscard]] QMenu* sortMenu() const;
+
+    [[nodiscard]] QModelIndex indexAt(const QPoint& point) const override; ///< a row includes its chart
 
 Q_SIGNALS:
     void currentLockChanged(lockscope::LockId id);
@@ -89,6 +93,7 @@ protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void updateGeometries() override;
     void changeEvent(QEvent* event) override;
     void scrollContentsBy(int dx, int dy) override;
     void rowsAboutToBeRemoved(const QModelIndex& parent, int start, int end) override;

@@ -37,42 +37,80 @@ QList<int> SelectedHolds::rows() const
     return rows;
 }
 
+/// `selected` is ascending.
+bool SelectedHolds::isPartlySelected(const ListSection& section, const QList<int>& selected)
+{
+    const auto count = std::ranges::lower_bound(selected, int(section.endRow()))
+        - std::ranges::lower_bound(selected, int(section.firstLockRow()));
+    return count > 0 && count < section.endRow() - section.firstLockRow();
+}
+
+QList<SharedLock> SelectedHolds::unlistedLocksOf(const ListSection& section) const
+{
+    QSet<LockId> listed;
+    for (qsizetype row = section.firstLockRow(); row < section.endRow(); ++row) {
+        if (const LockRecord* lock = m_model.recordAt(int(row)))
+            listed += lock->id;
+    }
+
+    QList<SharedLock> locks = m_model.rows().locksOf(section);
+    locks.removeIf([&listed](const SharedLock& lock) { return listed.contains(lock->id); });
+    return locks;
+}
+
 bool SelectedHolds::takeUserChoice()
 {
     const QHash<LockId, SharedLock> locks = std::exchange(m_locks, {});
-    const QHash<ListGroup, QList<SharedLock>> groups = std::exchange(m_groups, {});
+    const GroupHolds groups = std::exchange(m_groups, {});
+    const GroupHolds rests = std::exchange(m_rests, {});
+    const QSet<ListGroup> partlySelected = std::exchange(m_partlySelected, {});
     m_rowless = {};
 
     qsizetype count = 0;
+    qsizetype countedUntil = 0; // the end of the latest group that stands for all its locks
     for (const QList<int> selected = rows(); const int row : selected) {
-        const ListSection* section = m_model.rows().groupAt(row);
         if (const LockRecord* lock = m_model.recordAt(row)) {
             const SharedLock known = locks.value(lock->id);
             m_locks.insert(lock->id, known ? known : SharedLock(*lock));
-            ++count;
-        } else if (section && !section->isExpanded && (count += section->held) <= mostLocks) {
-            const auto known = groups.constFind(section->group);
-            m_groups.insert(section->group, known != groups.cend() ? *known : m_model.rows().locksOf(*section));
+            count += row < countedUntil ? 0 : 1;
+        } else if (const ListSection* rest = m_model.rows().restAt(row)) {
+            count += row < countedUntil ? 0 : m_model.rows().sections().restOf(*rest);
+            if (count <= mostLocks)
+                m_rests.insert(rest->group, rests.contains(rest->group) ? rests[rest->group] : unlistedLocksOf(*rest));
+        } else if (const ListSection* section = m_model.rows().groupAt(row)) {
+            const ListGroup& group = section->group;
+            const bool wasPart = partlySelected.contains(group) && section->isExpanded && selected.size() > 1
+                && !std::ranges::binary_search(selected, row + 1);
+            if (wasPart || isPartlySelected(*section, selected)) {
+                m_partlySelected += group;
+            } else if (countedUntil = section->endRow(); (count += section->held) <= mostLocks) {
+                m_groups.insert(group, groups.contains(group) ? groups[group] : m_model.rows().locksOf(*section));
+            }
         }
     }
 
     // A part of the selected groups would be an arbitrary choice.
-    if (count > mostLocks && !std::exchange(m_groups, {}).isEmpty())
+    if (count > mostLocks && m_locks.size() < count) {
+        m_groups.clear();
+        m_rests.clear();
         m_locks.clear();
+    }
     return count <= mostLocks;
 }
 
 void SelectedHolds::followRows()
 {
-    if (m_locks.isEmpty() && m_groups.isEmpty())
+    if (m_locks.isEmpty() && m_groups.isEmpty() && m_rests.isEmpty())
         return;
     const QHash<LockId, SharedLock> locks = std::exchange(m_locks, {});
-    const QHash<ListGroup, QList<SharedLock>> groups = std::exchange(m_groups, {});
+    const GroupHolds groups = std::exchange(m_groups, {});
+    const GroupHolds rests = std::exchange(m_rests, {});
 
     for (const QList<int> selected = rows(); const int row : selected) {
-        const ListSection* section = m_model.rows().groupAt(row);
-        if (section && !section->isExpanded && groups.contains(section->group))
+        if (const ListSection* section = m_model.rows().groupAt(row); section && groups.contains(section->group))
             m_groups.insert(section->group, groups.value(section->group));
+        if (const ListSection* section = m_model.rows().restAt(row); section && rests.contains(section->group))
+            m_rests.insert(section->group, rests.value(section->group));
 
         const LockRecord* lock = m_model.recordAt(row);
         if (!lock)
@@ -92,12 +130,16 @@ void SelectedHolds::forget(int row)
         m_locks.remove(lock->id);
     if (const ListSection* section = m_model.rows().groupAt(row))
         m_groups.remove(section->group);
+    if (const ListSection* section = m_model.rows().restAt(row))
+        m_rests.remove(section->group);
 }
 
 void SelectedHolds::forgetAll()
 {
     m_locks.clear();
     m_groups.clear();
+    m_rests.clear();
+    m_partlySelected.clear();
     m_rowless = {};
 }
 
@@ -138,19 +180,26 @@ SharedLock SelectedHolds::latestOf(LockId id, const SharedLock& hold) const
 QList<SharedLock> SelectedHolds::holds() const
 {
     QList<SharedLock> holds;
+    QSet<LockId> added; // a lock can have its own row, and belong to a selected group
+    const bool hasGroups = !m_groups.isEmpty() || !m_rests.isEmpty();
     const auto add = [&](LockId id, const SharedLock& hold) {
-        if (const SharedLock latest = hold ? latestOf(id, hold) : SharedLock())
+        const SharedLock latest = hold && !added.contains(id) ? latestOf(id, hold) : SharedLock();
+        if (latest)
             holds += latest;
+        if (latest && hasGroups)
+            added += id;
     };
     for (const QList<int> selected = rows(); const int row : selected) {
+        QList<SharedLock> locks;
         if (const LockRecord* lock = m_model.recordAt(row))
             add(lock->id, m_locks.value(lock->id));
-        const ListSection* section = m_model.rows().groupAt(row);
-        for (const QList<SharedLock> locks = section ? m_groups.value(section->group) : QList<SharedLock>();
-             const SharedLock& hold : locks) {
-            if (!m_locks.contains(hold->id))
-                add(hold->id, hold);
-        }
+        else if (const ListSection* section = m_model.rows().groupAt(row))
+            locks = m_groups.value(section->group);
+        else if (const ListSection* rest = m_model.rows().restAt(row))
+            locks = m_rests.value(rest->group);
+
+        for (const SharedLock& hold : std::as_const(locks))
+            add(hold->id, m_locks.value(hold->id, hold));
     }
     return holds;
 }
@@ -158,10 +207,12 @@ QList<SharedLock> SelectedHolds::holds() const
 bool SelectedHolds::hasHeldLock() const
 {
     const auto isHeld = [this](LockId id) { return m_model.record(id) != nullptr; };
+    const auto hasHeld = [&isHeld](const QList<SharedLock>& locks) {
+        return std::ranges::any_of(locks, [&isHeld](const SharedLock& lock) { return isHeld(lock->id); });
+    };
     return std::any_of(m_locks.keyBegin(), m_locks.keyEnd(), isHeld)
-        || std::any_of(m_groups.cbegin(), m_groups.cend(), [&isHeld](const QList<SharedLock>& locks) {
-               return std::ranges::any_of(locks, [&isHeld](const SharedLock& lock) { return isHeld(lock->id); });
-           });
+        || std::any_of(m_groups.cbegin(), m_groups.cend(), hasHeld)
+        || std::any_of(m_rests.cbegin(), m_rests.cend(), hasHeld);
 }
 
 } // namespace lockscope

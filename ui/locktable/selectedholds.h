@@ -3,15 +3,18 @@
 
 #include "table/lockgrouper.h"
 
+#include <QSet>
+
 class QItemSelectionModel;
 
 namespace lockscope {
 
 class LockTableModel;
+struct ListSection;
 
 /// Remembers the hold of each selected row as it was when the user selected the row, so that no handover, sort, filter
-/// or grouping can aim an action at another hold. A collapsed group stands for the locks that it had then. Only the
-/// user adds a hold. GUI thread.
+/// or grouping can aim an action at another hold. A group stands for the locks that it had then, unless only some of
+/// its other rows are selected. Only the user adds a hold. GUI thread.
 class SelectedHolds {
 public:
     static constexpr int mostLocks = 10'000; ///< nobody can review more before acting on them
@@ -42,17 +45,24 @@ public:
     /// Of the locks that are still held, in the order of their rows.
     [[nodiscard]] QList<SharedLock> holds() const;
     [[nodiscard]] bool hasHeldLock() const; ///< whether holds() has any
-    [[nodiscard]] QList<LockId> lockRows() const { return m_locks.keys(); } ///< without the locks of collapsed groups
+    [[nodiscard]] QList<LockId> lockRows() const { return m_locks.keys(); } ///< without the locks of groups
+    [[nodiscard]] QSet<ListGroup> groupRows() const { return { m_groups.keyBegin(), m_groups.keyEnd() }; }
     [[nodiscard]] bool hasLockRow(LockId id) const { return m_locks.contains(id); }
     [[nodiscard]] QList<int> rows() const; ///< ascending; includes rows whose locks have ended
 
 private:
+    using GroupHolds = QHash<ListGroup, QList<SharedLock>>;
+
+    [[nodiscard]] static bool isPartlySelected(const ListSection& section, const QList<int>& selected);
+    [[nodiscard]] QList<SharedLock> unlistedLocksOf(const ListSection& section) const;
     [[nodiscard]] SharedLock latestOf(LockId id, const SharedLock& hold) const;
 
     const LockTableModel& m_model;
     const QItemSelectionModel& m_selection;
     QHash<LockId, SharedLock> m_locks; // by the lock that the row shows now
-    QHash<ListGroup, QList<SharedLock>> m_groups;
+    GroupHolds m_groups;
+    GroupHolds m_rests; // of the rows for the locks that a group does not list
+    QSet<ListGroup> m_partlySelected; // deselecting their last lock must not select all their locks
     SharedLock m_rowless;
 };
 

@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/widerowpaint.h"
 
-#include "common/locktext.h"
+#include "common/figure.h"
 #include "common/style/icons.h"
-#include "common/urgencytone.h"
+#include "common/widgets/labels.h"
+#include "locktable/countdowndelegate.h"
 #include "locktable/grouprows.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/locktablemodel.h"
-#include "problems/problemtally.h"
 
 #include <QPainter>
-#include <array>
+
+#include <algorithm>
 
 namespace lockscope {
 
 namespace {
 
 constexpr int wideRowMargin = LockCellDelegate::margin;
+constexpr int groupIndent = 16;
+constexpr int groupNoteGap = 14;
 
 void paintWideRowText(
     QPainter& painter, const QRect& area, const QString& text, const QColor& color, Qt::TextElideMode mode)
@@ -37,70 +40,153 @@ void paintGroupArrow(QPainter& painter, const QRect& area, bool isExpanded, cons
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
 
-constexpr std::array groupFigureColumns { LockColumn::Owner, LockColumn::Held, LockColumn::Remaining };
-
 QRect groupCellText(const WideRow& row, LockColumn column)
 {
     const QRect cell = row.cellOf(column);
     return cell.isEmpty() ? cell : cell.adjusted(wideRowMargin, 0, -wideRowMargin, 0);
 }
 
-/// The Key column, and the columns after it in which a group has nothing to say.
-QRect groupTitleRect(const WideRow& row, const ListSection& section, SteadyTime now)
+QColor groupToneColor(std::optional<Tone> tone, const QColor& usual)
 {
-    QRect title = groupCellText(row, LockColumn::Key);
-    title.setLeft(std::max(title.left(), groupArrowRect(row.rect).right()));
-    title.setRight(row.rect.right() - wideRowMargin);
-    for (const LockColumn column : groupFigureColumns) {
-        const QRect cell = row.cellOf(column);
-        if (!cell.isEmpty() && cell.left() > title.left() && !GroupRows::figure(section, column, now).isEmpty())
-            title.setRight(std::min(title.right(), cell.left() - wideRowMargin));
-    }
-    return title;
+    return tone == Tone::Warning || tone == Tone::Danger ? currentColors().tone(*tone) : usual;
 }
 
-void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& model, const ListSection& section)
+/// Paints the row of one group or holder.
+class GroupRowPainter {
+public:
+    GroupRowPainter(QPainter& painter, const WideRow& row, const LockTableModel& model, const ListSection& section)
+        : m_painter(painter)
+        , m_row(row)
+        , m_model(model)
+        , m_groups(model.groupRows())
+        , m_section(section)
+    {
+    }
+
+    void paint() const
+    {
+        if (isExposed(LockColumn::State) || isExposed(LockColumn::Key) || isExposed(LockColumn::Owner)
+            || isExposed(LockColumn::Token))
+            paintWords();
+        for (const LockColumn column : { LockColumn::Held, LockColumn::Remaining, LockColumn::Waiters }) {
+            if (isExposed(column))
+                paintNumber(column);
+        }
+    }
+
+private:
+    [[nodiscard]] bool isExposed(LockColumn column) const { return m_row.exposed.intersects(m_row.cellOf(column)); }
+    [[nodiscard]] int widthOf(const QString& text) const { return m_painter.fontMetrics().horizontalAdvance(text) + 1; }
+
+    /// `area` with the cell of `column`, if that follows at once.
+    [[nodiscard]] QRect extendedBy(QRect area, LockColumn column) const
+    {
+        if (const QRect cell = groupCellText(m_row, column); cell.left() - area.right() == 2 * wideRowMargin + 1)
+            area.setRight(cell.right());
+        return area;
+    }
+
+    void paintWords() const
+    {
+        const ThemeColors& colors = currentColors();
+        const bool isFree = m_section.held == 0;
+
+        // A count is never cut, so it pushes the name aside.
+        QRect title = groupCellText(m_row, LockColumn::Key);
+        if (QRect state = groupCellText(m_row, LockColumn::State); !state.isEmpty()) {
+            const QString text = m_groups.state(m_section);
+            state.setWidth(std::max(state.width(), widthOf(text)));
+            paintWideRowText(m_painter, state, text,
+                groupToneColor(m_groups.tone(m_section), isFree ? colors.muted : colors.text), Qt::ElideNone);
+            if (state.left() < title.left() && state.right() >= title.left())
+                title.setLeft(state.right() + wideRowMargin);
+        }
+
+        // A group has no token, and a dash is worth less than a note.
+        const QString holder = m_groups.figure(m_section, LockColumn::Owner, m_model.now());
+        const QString name = m_groups.name(m_section);
+        const QString note = m_groups.note(m_section);
+        const bool needsRoom = groupIndent + widthOf(name) * 11 / 10 + groupNoteGap + widthOf(note) > title.width();
+        if (needsRoom && (holder.isEmpty() || holder == unknownFigure())) {
+            title = extendedBy(extendedBy(title, LockColumn::Owner), LockColumn::Token);
+        } else if (const QRect cell = groupCellText(m_row, LockColumn::Owner); !cell.isEmpty()) {
+            paintWideRowText(m_painter, extendedBy(cell, LockColumn::Token), holder,
+                m_section.group.isHolder() ? colors.muted : colors.text, Qt::ElideRight);
+        }
+        paintTitle(title, name, note);
+    }
+
+    void paintTitle(QRect title, const QString& name, const QString& note) const
+    {
+        const ThemeColors& colors = currentColors();
+        if (!m_section.isPlain) {
+            const QRect arrow(title.topLeft(), QSize(groupIndent / 2, title.height()));
+            paintGroupArrow(m_painter, arrow, m_section.isExpanded, colors.muted);
+        }
+        title.setLeft(title.left() + groupIndent);
+
+        // The note of a holder begins with its count. A long name leaves any other note a third of the room.
+        const bool isHolder = m_section.group.isHolder();
+        const int wantedByNote = note.isEmpty() ? 0 : widthOf(note) + groupNoteGap;
+        const int leftToNote = isHolder
+            ? widthOf(note.section(QStringLiteral(" \u00b7 "), 0, 0) + u" \u2026") + groupNoteGap
+            : std::min(wantedByNote, title.width() / 3);
+
+        const QFont font = m_painter.font();
+        m_painter.setFont(boldFont(font, !m_section.isPlain && !isHolder));
+        const int nameWidth = std::max(std::min(widthOf(name), title.width() - leftToNote), 0);
+        paintWideRowText(m_painter, { title.topLeft(), QSize(nameWidth, title.height()) }, name,
+            m_section.isPlain && m_section.held == 0 ? colors.muted : colors.text, Qt::ElideMiddle);
+        m_painter.setFont(font);
+
+        paintWideRowText(m_painter, title.adjusted(nameWidth + groupNoteGap, 0, 0, 0), note,
+            groupToneColor(m_groups.noteTone(m_section), isHolder ? colors.text : colors.muted), Qt::ElideRight);
+    }
+
+    void paintNumber(LockColumn column) const
+    {
+        QRect cell = groupCellText(m_row, column);
+        const QString text = m_groups.figure(m_section, column, m_model.now());
+        if (column == LockColumn::Remaining && !text.isEmpty()) {
+            const SharedLock soonest = m_model.rows().sections().figuresOf(m_section).soonest;
+            const int label = std::max(CountdownDelegate::labelWidth(m_painter.fontMetrics()), widthOf(text));
+            paintCountdownBar(m_painter, countdownGeometry(*soonest, cell, label, m_model.now()),
+                groupToneColor(m_groups.tone(m_section), currentColors().info));
+        }
+
+        cell.setLeft(cell.left() - wideRowMargin);
+        m_painter.setPen(currentColors().text);
+        m_painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
+            m_painter.fontMetrics().elidedText(text, Qt::ElideRight, cell.width()));
+    }
+
+    QPainter& m_painter;
+    const WideRow& m_row;
+    const LockTableModel& m_model;
+    const GroupRows& m_groups;
+    const ListSection& m_section;
+};
+
+/// A lock with a name of its own has its note after its key, as far as there is room.
+void paintNoteOfLock(QPainter& painter, const WideRow& area, const LockTableModel& model, int row)
 {
-    const GroupRows& groups = model.groupRows();
-    const ThemeColors& colors = currentColors();
-    const auto color = [&row](const QColor& usual) { return row.selectedText.isValid() ? row.selectedText : usual; };
-    const GroupTrend* trend = groups.trendOf(section.group);
-    const bool hasProblem = trend && trend->urgency > Urgency::WorthChecking;
-    const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : colors.muted;
+    const ListSection& section = *model.rows().sections().sectionAt(row);
+    const QString note = model.groupRows().note(section);
+    if (note.isEmpty())
+        return;
 
-    const QRect arrow = groupArrowRect(row.rect);
-    QRect state = groupCellText(row, LockColumn::State);
-    state.setLeft(std::max(state.left(), arrow.right()));
-    paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
-    paintWideRowText(painter, state, groups.verdict(section),
-        color(section.worst ? colors.tone(lockTone(*section.worst)) : tone), Qt::ElideRight);
-
-    // A long name leaves the count at least a third of the room.
-    const QRect title = groupTitleRect(row, section, model.now());
-    const QString name = groups.name(section);
-    const QString status = groups.status(section);
-    const int gap = 2 * wideRowMargin;
-    const int statusWidth = std::min(painter.fontMetrics().horizontalAdvance(status) + gap, title.width() / 3);
-    const int nameWidth = std::min(painter.fontMetrics().horizontalAdvance(name) + 1, title.width() - statusWidth);
-    paintWideRowText(
-        painter, { title.topLeft(), QSize(nameWidth, title.height()) }, name, color(colors.text), Qt::ElideMiddle);
-    paintWideRowText(painter, title.adjusted(nameWidth + gap, 0, 0, 0), status, color(tone), Qt::ElideRight);
-
-    painter.setPen(color(colors.text));
-    for (const LockColumn column : groupFigureColumns) {
-        const QRect cell = groupCellText(row, column);
-        const QString text = painter.fontMetrics().elidedText(
-            GroupRows::figure(section, column, model.now()), Qt::ElideRight, cell.width());
-        const Qt::Alignment side = column == LockColumn::Owner ? Qt::AlignLeft : Qt::AlignRight;
-        if (!cell.isEmpty())
-            painter.drawText(cell, int(side | Qt::AlignVCenter) | Qt::TextSingleLine, text);
+    const QString key = model.index(row, int(LockColumn::Key)).data().toString();
+    const int taken = groupIndent + painter.fontMetrics().horizontalAdvance(key) + groupNoteGap;
+    if (const QRect room = groupCellText(area, LockColumn::Key).adjusted(taken, 0, 0, 0); room.width() > groupNoteGap) {
+        paintWideRowText(painter, room, note,
+            groupToneColor(model.groupRows().noteTone(section), currentColors().muted), Qt::ElideRight);
     }
 }
 
-void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
+void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, bool isSelected)
 {
     constexpr int iconSize = 14;
-    const QColor color = selectedText.isValid() ? selectedText : currentColors().muted;
+    const QColor color = isSelected ? currentColors().text : currentColors().muted;
     painter.drawPixmap(rect.left() + wideRowMargin, rect.top() + (rect.height() - iconSize) / 2,
         tintedPixmap(match.match.exists ? QStringLiteral("search") : QStringLiteral("history"), color, iconSize,
             painter.device()->devicePixelRatioF()));
@@ -110,18 +196,39 @@ void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, 
 
 } // namespace
 
-QRect groupArrowRect(const QRect& row)
+QRect groupArrowRect(const QRect& keyCell)
 {
-    return { row.topLeft(), QSize(wideRowMargin + LockCellDelegate::glyphSpace, row.height()) };
+    return { keyCell.topLeft(), QSize(wideRowMargin + groupIndent, keyCell.height()) };
+}
+
+int keyIndentOf(const LockTableModel& model, int row)
+{
+    if (!model.rows().sections().isGrouped())
+        return 0;
+
+    const ListSection* section = model.rows().sections().sectionAt(row);
+    return section && section->hasOwnRow && section->row != row ? 2 * groupIndent : groupIndent;
 }
 
 void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row)
 {
-    const ExtraRow* extra = model.rows().extraAt(row);
-    if (const ListSection* section = model.rows().groupAt(row))
-        paintGroupRow(painter, area, model, *section);
-    else if (extra && extra->kind == ExtraRow::Kind::Match && !model.recordAt(row))
-        paintMatchRow(painter, area.rect, *extra, area.selectedText);
+    const ListRows& rows = model.rows();
+    if (rows.groupAt(row))
+        return GroupRowPainter(painter, area, model, *rows.groupAt(row)).paint();
+
+    const ExtraRow* extra = rows.extraAt(row);
+    if (extra && extra->kind == ExtraRow::Kind::Match && !model.recordAt(row))
+        return paintMatchRow(painter, area.rect, *extra, area.isSelected);
+
+    const ListSection* section = rows.sections().sectionAt(row);
+    if (!section || !area.exposed.intersects(area.cellOf(LockColumn::Key)))
+        return;
+    if (rows.restAt(row)) {
+        const QRect text = groupCellText(area, LockColumn::Key).adjusted(keyIndentOf(model, row), 0, 0, 0);
+        paintWideRowText(painter, text, model.groupRows().rest(*section), currentColors().link, Qt::ElideNone);
+    } else if (section->isPlain && !model.isGhost(row)) {
+        paintNoteOfLock(painter, area, model, row);
+    }
 }
 
 } // namespace lockscope

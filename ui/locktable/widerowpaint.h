@@ -3,30 +3,33 @@
 
 #include "table/lockcolumn.h"
 
-#include <QColor>
 #include <QRect>
+#include <QRegion>
 
 #include <functional>
 
 class QPainter;
 
-// Paints the rows of the lock list that span all columns: groups, and matches without a lock. GUI thread.
+// Paints what spans several columns of the lock list: groups, holders, notes, and matches without a lock. GUI thread.
 
 namespace lockscope {
 
 class LockTableModel;
 
-/// The part of a group's row that expands and collapses it.
-[[nodiscard]] QRect groupArrowRect(const QRect& row);
+/// The part of a group's Key cell that expands and collapses it.
+[[nodiscard]] QRect groupArrowRect(const QRect& keyCell);
+/// How far the text of a row's Key cell is indented, in pixels.
+[[nodiscard]] int keyIndentOf(const LockTableModel& model, int row);
 
-/// Where and how one row is painted, in the coordinates of the viewport.
+/// Where one row is painted, in the coordinates of the viewport.
 struct WideRow {
     QRect rect {};
     std::function<QRect(LockColumn)> cellOf {}; ///< the row's part of a column; empty if that is hidden
-    QColor selectedText {}; ///< the text color of a selected row; invalid for any other
+    QRegion exposed {}; ///< most frames repaint only the columns that time changes
+    bool isSelected = false;
 };
 
-/// Paints over the row's background, and paints nothing for the row of a lock.
+/// Paints over the row's cells.
 void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row);
 
 } // namespace lockscope

@@ -61,8 +61,6 @@ void addTableKeys(QTreeWidget* tree)
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Clear the filter"), QStringLiteral("Esc") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Switch to saved views 1 to 9"),
             QStringLiteral("Ctrl+1 … Ctrl+9") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Resize the Activity pane while it has the focus"),
-            QStringLiteral("Alt+Shift+Up, Alt+Shift+Down") },
     };
     for (const auto& [text, key] : keys)
         new QTreeWidgetItem(group, { tr(text), key });

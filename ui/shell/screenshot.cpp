@@ -71,8 +71,9 @@ bool Screenshot::selectRow()
         return true; // a recording begins with the lock that matters
     const LockTableModel* model = m_window->model();
     const SteadyTime now = SystemClock::instance().now();
-    for (int row = 0; const LockRecord* record = model->recordAt(row); ++row) {
-        if (record->remaining(now) < selectedLifetime)
+    for (int row = 0; row < model->rowCount(); ++row) {
+        const LockRecord* record = model->recordAt(row);
+        if (!record || record->remaining(now) < selectedLifetime)
             continue;
         m_window->view()->selectLock(record->id);
         return true;

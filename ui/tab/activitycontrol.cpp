@@ -12,11 +12,15 @@
 #include "tab/tablecontrol.h"
 #include "trends/activitypane.h"
 
+#include <QEvent>
+
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
 
-/// Without an active group, the pane has nothing that moves.
+/// Without an active group, no chart has anything that moves.
 constexpr qint64 emptyPaneRestMs = 30'000;
 
 } // namespace
@@ -36,16 +40,16 @@ ActivityControl::ActivityControl(
                   m_sampler.trends().continueSlowdowns(job.activity.pasts);
               refresh();
           })
-    , m_summing(this, &ActivityControl::sum, [this](const Summing& job) {
-        matchHeldLocks();
-        m_pane->setTable(job.table, m_search);
-        if (job.isOfPresent)
-            Q_EMIT summed(job.table);
-    })
+    , m_summing(this, &ActivityControl::sum, [this](const Summing& job) { show(job); })
 {
     connect(&sampler, &TrendSampler::sampled, this, &ActivityControl::followSample);
     connect(&m_session, &Session::deploymentChanged, this, &ActivityControl::restart);
-    connect(&m_session, &Session::momentChanged, this, &ActivityControl::refresh);
+    connect(&m_session, &Session::momentChanged, this, [this] {
+        m_summing.forget();
+        m_table.model()->setActivity({}); // of another time
+        refresh();
+    });
+    table.view()->installEventFilter(this);
     connect(&past.keeper(), &RecordingKeeper::sharedExtended, this, [this] { m_requested = {}; });
     for (const auto signal : { &ActivityPane::periodChanged, &ActivityPane::shown })
         connect(m_pane, signal, this, &ActivityControl::refresh);
@@ -78,12 +82,39 @@ void ActivityControl::restart()
     m_requested = {};
     m_recorded = {};
     m_summedBar = 0;
+    m_hasActiveRows = false;
     m_pane->setTable({}, m_search);
+    m_table.model()->setActivity({});
+}
+
+void ActivityControl::show(const Summing& job)
+{
+    m_hasActiveRows = std::ranges::any_of(job.table.rows, &ActivityRow::isActive);
+    if (job.log.period() == m_pane->period()) {
+        matchHeldLocks();
+        m_pane->setTable(job.table, m_search);
+    }
+    if (job.log.period() == ActivityPeriod::TwoMinutes)
+        m_table.model()->setActivity(job.table);
+    if (job.isOfPresent)
+        Q_EMIT summed(job.table);
+}
+
+bool ActivityControl::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Show)
+        refresh();
+    return QObject::eventFilter(watched, event);
+}
+
+ActivityPeriod ActivityControl::wantedPeriod() const
+{
+    return m_pane->isVisible() ? m_pane->period() : ActivityPeriod::TwoMinutes;
 }
 
 ActivityControl::RecordedPart ActivityControl::wantedPart() const
 {
-    const ActivityPeriod period = m_pane->period();
+    const ActivityPeriod period = wantedPeriod();
     if (m_session.past())
         return { m_past.file(), period, m_session.past()->atMs + 1 };
 
@@ -111,8 +142,8 @@ void ActivityControl::followSample()
     const ActivityLog& log = trends.log(ActivityPeriod::TwoMinutes);
     const qint64 summedFromMs = m_summedBar * activityBarMs(ActivityPeriod::TwoMinutes);
     const bool hasNews = trends.latestNewsMs() >= summedFromMs || m_session.trace().problems().traceOfAllLocks();
-    const bool isDue = m_pane->hasRows() ? log.lastBar() != m_summedBar
-                                         : hasNews || std::abs(log.endMs() - summedFromMs) >= emptyPaneRestMs;
+    const bool isDue = m_hasActiveRows ? log.lastBar() != m_summedBar
+                                       : hasNews || std::abs(log.endMs() - summedFromMs) >= emptyPaneRestMs;
     if (!isDue)
         return;
 
@@ -122,7 +153,7 @@ void ActivityControl::followSample()
 
 void ActivityControl::refresh()
 {
-    if (!m_pane->isVisible() || m_pane->window()->isMinimized())
+    if (!(m_pane->isVisible() || m_table.view()->isVisible()) || m_pane->window()->isMinimized())
         return;
 
     followRecording();
@@ -133,7 +164,7 @@ void ActivityControl::refresh()
         return;
     }
 
-    Summing job { m_sampler.trends().log(m_pane->period()) };
+    Summing job { m_sampler.trends().log(wantedPeriod()) };
     job.isOfPresent = true;
     if (hasRecording)
         job.earlier = m_recorded.activity.log;

@@ -16,8 +16,8 @@ class PastControl;
 class TableControl;
 class TrendSampler;
 
-/// Fills the Activity pane from the tab's trends, its trace and its search. The recording supplies the past, and the
-/// time before the tab connected. Workers do the summing. GUI thread.
+/// Fills the Activity view, and the charts of the list, from the tab's trends, its trace and its search. The recording
+/// supplies the past, and the time before the tab connected. Workers do the summing. GUI thread.
 class ActivityControl final : public QObject {
     Q_OBJECT
 public:
@@ -29,6 +29,9 @@ public:
 
 Q_SIGNALS:
     void summed(const lockscope::ActivityTable& table); ///< only for the present
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     struct RecordedPart {
@@ -54,10 +57,12 @@ private:
     static void read(Reading& job);
     static void sum(Summing& job);
     void restart();
+    void show(const Summing& job);
     void followSample();
     void refresh();
     void followRecording();
     void matchHeldLocks();
+    [[nodiscard]] ActivityPeriod wantedPeriod() const;
     [[nodiscard]] RecordedPart wantedPart() const;
 
     const Session& m_session;
@@ -69,6 +74,7 @@ private:
     RecordedPart m_requested;
     Reading m_recorded;
     qint64 m_summedBar = 0;
+    bool m_hasActiveRows = false;
     NewestJob<Reading> m_reading;
     NewestJob<Summing> m_summing;
 };

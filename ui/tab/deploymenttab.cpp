@@ -63,7 +63,6 @@
 #include "tab/statusitem.h"
 #include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
-#include "trends/trendstrip.h"
 
 #include <QCloseEvent>
 #include <QKeyEvent>
@@ -222,10 +221,9 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     m_story
         = new StoryControl(context, *m_table, m_details->subject(), *m_past, *activity->pane(), m_monitor->sampler());
     m_locksPage = new LocksPage(context,
-        { m_monitor->answer(), filterBar(), m_monitor->strip(), view(), details(), details()->takeHeading(),
-            m_table->holderHint(), m_table->possibleLocks(), m_story->results(), m_rows->menu(), m_rows->normalAction(),
-            activity->pane() });
-    connect(m_story, &StoryControl::activityWanted, m_locksPage, &LocksPage::expandActivity);
+        { m_monitor->answer(), filterBar(), view(), details(), details()->takeHeading(), m_table->holderHint(),
+            m_table->possibleLocks(), m_story->results(), m_rows->menu(), m_rows->normalAction(), activity->pane() });
+    connect(m_story, &StoryControl::activityWanted, m_locksPage, &LocksPage::showActivity);
 
     model()->setGrouping(m_locksPage->grouping());
     connect(m_locksPage, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);

@@ -98,10 +98,19 @@ void DetailsControl::wireActions()
     connect(m_context.registry.action(ActionId::Look), &QAction::triggered, m_panel, &LockDetailsPanel::look);
     withLock(ActionId::Why, [this](const SubjectLock& lock) { explain(lock); });
     withLock(ActionId::ShowValue, [this](const SubjectLock& lock) { openValue(lock); });
-    withLock(ActionId::ShowHolder, [this](const SubjectLock& lock) {
-        if (lock.record.hasToken)
-            m_table.showAllOf(lock.record);
-    });
+    connect(m_context.registry.action(ActionId::ShowHolder), &QAction::triggered, this, &DetailsControl::showHolder);
+}
+
+void DetailsControl::showHolder()
+{
+    if (m_subject->isList() && m_table.showHolderOfGroup())
+        return;
+
+    const std::optional<SubjectLock> lock = m_subject->one();
+    if (!lock || !lock->hasHold)
+        m_context.notice.showMessage(Tone::Info, tr("The selected hold was not found in the lock list."));
+    else if (lock->record.hasToken)
+        m_table.showAllOf(lock->record);
 }
 
 void DetailsControl::copyKeys() const
@@ -184,7 +193,9 @@ void DetailsControl::updateActions()
     };
     enable({ ActionId::CopyKey, ActionId::CopyLink, ActionId::ShowLockHistory }, lock.key.has_value());
     enable({ ActionId::Why }, lock.hasHold);
-    enable({ ActionId::CopyToken, ActionId::ShowHolder }, lock.hasToken);
+    enable({ ActionId::CopyToken }, lock.hasToken);
+    const bool hasGroupOfLocks = !lock.key && m_subject->isList() && m_table.hasLiveSelection();
+    enable({ ActionId::ShowHolder }, lock.hasToken || hasGroupOfLocks);
     enable({ ActionId::CopyRedisCli }, isPresent);
     enable({ ActionId::CopyJson, ActionId::CopyNote }, isPresent && lock.hasHold);
     enable({ ActionId::ShowValue }, canRead);

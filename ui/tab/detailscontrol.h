@@ -38,6 +38,7 @@ private:
     void wireCopying();
     void wireSelection();
     void showSelection();
+    void showHolder();
     void updateActions();
     void explain(const SubjectLock& shown);
     void openValue(const SubjectLock& shown);

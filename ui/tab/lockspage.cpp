@@ -10,12 +10,12 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
+#include "locktable/locktableview.h"
 #include "tab/pagelist.h"
-#include "trends/activitypane.h"
-#include "trends/activitysplitter.h"
 
 #include <QActionGroup>
 #include <QBoxLayout>
+#include <QButtonGroup>
 #include <QFocusEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -23,9 +23,9 @@
 #include <QMenu>
 #include <QScrollArea>
 #include <QSplitter>
-#include <QTableView>
 #include <QToolButton>
 
+#include <algorithm>
 #include <array>
 
 namespace lockscope {
@@ -38,13 +38,35 @@ constexpr int lowLocksPage = 460; // leaves the table too little room above the 
 constexpr int narrowestSideBySide = 800;
 constexpr QSize smallestLocksPage { 560, 240 };
 
-struct StoredPanel {
-    ActionId id;
-    const char* name;
-    bool isShownByDefault;
+struct ListView {
+    ListGrouping grouping;
+    const char* name; ///< in the settings
+    const char* title;
 };
-constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
-    StoredPanel { ActionId::ShowMonitor, "monitor", false } };
+/// In the order of their buttons, which Activity's follows.
+constexpr std::array listViews {
+    ListView { ListGrouping::LockGroup, "groups", QT_TRANSLATE_NOOP("lockscope::LocksPage", "Groups") },
+    ListView { ListGrouping::Holder, "holders", QT_TRANSLATE_NOOP("lockscope::LocksPage", "Holders") },
+    ListView { ListGrouping::None, "all", QT_TRANSLATE_NOOP("lockscope::LocksPage", "All") },
+};
+constexpr int activityViewIndex = int(listViews.size());
+
+size_t indexOfListView(ListGrouping grouping)
+{
+    return size_t(std::ranges::find(listViews, grouping, &ListView::grouping) - listViews.begin());
+}
+
+/// Earlier releases stored whether the list was grouped, also if the user had never chosen. Only their list by holder
+/// is surely a choice.
+ListGrouping storedListGrouping(const QJsonObject& stored)
+{
+    for (const ListView& view : listViews) {
+        if (stored.value(u"view").toString() == QLatin1StringView(view.name))
+            return view.grouping;
+    }
+    const bool wasByHolder = stored.value(u"monitor").toBool() && stored.value(u"groupBy").toString() == u"holder";
+    return wasByHolder ? ListGrouping::Holder : ListGrouping::LockGroup;
+}
 
 QSplitter* splitterOf(Qt::Orientation orientation, std::initializer_list<QWidget*> widgets, int stretched)
 {
@@ -74,8 +96,8 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     restorePanels();
     wireActivity();
     connect(context.registry.action(ActionId::ShowDetails), &QAction::toggled, this, &LocksPage::showPanels);
-    connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::showGrouping);
-    showGrouping();
+    connect(context.registry.action(ActionId::ShowMonitor), &QAction::triggered, this, &LocksPage::stepGrouping);
+    showView();
     showPanels();
 }
 
@@ -85,41 +107,90 @@ void LocksPage::buildGrouping()
     m_groupingMenu->setObjectName(QStringLiteral("grouping"));
     auto* choices = new QActionGroup(m_groupingMenu);
 
-    // In the order of ListGrouping.
-    for (const QString& title : { tr("No grouping"), tr("By lock group"), tr("By holder") }) {
-        const auto grouping = ListGrouping(choices->actions().size());
-        QAction* choice = m_groupingMenu->addAction(title, this, [this, grouping] { setGrouping(grouping); });
+    for (const ListView& view : listViews) {
+        QAction* choice = m_groupingMenu->addAction(tr(view.title), this, [this, grouping = view.grouping] {
+            m_context.pages.open(ActionId::FocusTable);
+            setView(grouping, false);
+        });
         choice->setCheckable(true);
-        choice->setChecked(grouping == m_grouping);
+        choice->setData(int(view.grouping));
         choices->addAction(choice);
     }
     m_parts.filter->addMenu(m_groupingMenu);
 }
 
-void LocksPage::setGrouping(ListGrouping grouping)
+QLayout* LocksPage::buildViewButtons()
 {
-    if (std::exchange(m_grouping, grouping) == grouping)
-        return;
+    auto* row = spacedLayout<QHBoxLayout>(2);
+    m_viewButtons = new QButtonGroup(this);
+    const auto add = [this, row](const char* name, const QString& title) {
+        auto* button = new QToolButton(this);
+        button->setObjectName(QLatin1StringView(name) + QStringLiteral("View"));
+        button->setText(title);
+        button->setCheckable(true);
+        button->setAutoRaise(true);
+        m_viewButtons->addButton(button, row->count());
+        row->addWidget(button);
+    };
+    for (const ListView& view : listViews)
+        add(view.name, tr(view.title));
+    add("activity", tr("Activity"));
 
-    if (grouping != ListGrouping::None)
-        m_lastGrouping = grouping;
-    m_groupingMenu->actions().at(int(grouping))->setChecked(true);
-    m_context.registry.action(ActionId::ShowMonitor)->setChecked(grouping != ListGrouping::None);
-    savePanels();
-    Q_EMIT groupingChanged(grouping);
+    connect(m_viewButtons, &QButtonGroup::idClicked, this, [this](int index) {
+        const bool isActivity = index == activityViewIndex;
+        setView(isActivity ? m_grouping : listViews.at(size_t(index)).grouping, isActivity);
+    });
+    return row;
 }
 
-void LocksPage::showGrouping()
+void LocksPage::setView(ListGrouping grouping, bool showsActivity)
 {
-    const bool isGrouped = m_context.registry.action(ActionId::ShowMonitor)->isChecked();
-    setGrouping(isGrouped ? m_lastGrouping : ListGrouping::None);
+    // First, because the details lead back to the list for as long as they show something.
+    if (showsActivity && !m_showsActivity)
+        Q_EMIT listHidden();
+
+    const bool isRegrouped = std::exchange(m_grouping, grouping) != grouping;
+    const bool isOtherTable = std::exchange(m_showsActivity, showsActivity) != showsActivity;
+    if (!isRegrouped && !isOtherTable)
+        return;
+
+    showView();
+    savePanels();
+    if (isRegrouped)
+        Q_EMIT groupingChanged(grouping);
+}
+
+void LocksPage::showView()
+{
+    const auto index = int(indexOfListView(m_grouping));
+    m_groupingMenu->actions().at(index)->setChecked(true);
+    m_viewButtons->button(m_showsActivity ? activityViewIndex : index)->setChecked(true);
+
+    // Hiding the focused table would pass the focus on, and the list would select its first row.
+    QWidget* hidden = m_showsActivity ? m_list : m_parts.activity;
+    const bool hadFocus = hidden->isAncestorOf(window()->focusWidget());
+    if (hadFocus)
+        window()->focusWidget()->clearFocus();
+    hidden->hide();
+    (m_showsActivity ? m_parts.activity : m_list)->show();
+    if (hadFocus && m_showsActivity)
+        m_parts.activity->focusRows();
+    else if (hadFocus)
+        m_parts.table->setFocus(Qt::MouseFocusReason);
+}
+
+void LocksPage::stepGrouping()
+{
+    m_context.pages.open(ActionId::FocusTable);
+    const size_t next = m_showsActivity ? 0 : (indexOfListView(m_grouping) + 1) % listViews.size();
+    setView(listViews.at(next).grouping, false);
 }
 
 QLayout* LocksPage::buildToolBar()
 {
     buildAlertButton(*m_parts.filter);
     m_toolButtons = spacedLayout<QHBoxLayout>(6);
-    addParts(m_toolButtons, { m_parts.trends, boxStretch() });
+    m_toolButtons->addStretch();
     for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
@@ -132,7 +203,9 @@ QLayout* LocksPage::buildToolBar()
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
     m_toolBar->setContentsMargins(paneMargin, controlSpacing, paneMargin, controlSpacing);
     m_toolBar->setSpacing(8);
-    addParts(m_toolBar, { { m_parts.filter, 1 }, m_toolButtons });
+    auto* search = spacedLayout<QHBoxLayout>(8);
+    addParts(search, { buildViewButtons(), { m_parts.filter, 1 } });
+    addParts(m_toolBar, { { search, 1 }, m_toolButtons });
     return m_toolBar;
 }
 
@@ -156,8 +229,8 @@ void LocksPage::buildSplitters()
 {
     m_details = buildDetails();
 
-    auto* locks = new QWidget;
-    auto* column = flushLayout<QVBoxLayout>(locks, 0);
+    m_list = new QWidget;
+    auto* column = flushLayout<QVBoxLayout>(m_list, 0);
     column->addWidget(m_parts.table, 1);
     column->addWidget(m_parts.filter->remarks()); // below the rows, so that it does not move them
     column->addWidget(m_parts.holderHint);
@@ -165,8 +238,9 @@ void LocksPage::buildSplitters()
     column->addWidget(m_parts.possibleLocks);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
-    m_listAndActivity = new ActivitySplitter(locks, *m_parts.table, m_parts.activity);
-    m_tableAndSide = splitterOf(Qt::Horizontal, { m_listAndActivity, m_details }, 0);
+    auto* tables = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(tables, 0), { { m_list, 1 }, { m_parts.activity, 1 } });
+    m_tableAndSide = splitterOf(Qt::Horizontal, { tables, m_details }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
@@ -223,25 +297,26 @@ QWidget* LocksPage::buildNormalButton(QWidget* panel)
 void LocksPage::restorePanels()
 {
     const QJsonObject stored = QJsonDocument::fromJson(m_context.settings.bytes(Setting::Panels)).object();
-    if (stored.value(u"groupBy").toString() == u"holder")
-        m_lastGrouping = ListGrouping::Holder;
-    m_listAndActivity->setChoices(stored.value(u"activity").toObject());
-    for (const StoredPanel& panel : storedPanels) {
-        QAction* action = m_context.registry.action(panel.id);
-        action->setChecked(stored.value(QLatin1StringView(panel.name)).toBool(panel.isShownByDefault));
-        connect(action, &QAction::toggled, this, &LocksPage::savePanels);
-    }
+    m_grouping = storedListGrouping(stored);
+
+    const QJsonObject activity = stored.value(u"activity").toObject();
+    m_showsActivity = activity.value(u"shown").toBool();
+    if (const int period = activity.value(u"period").toInt(); period >= 0 && period < activityPeriodCount)
+        m_parts.activity->setPeriod(ActivityPeriod(period));
+
+    QAction* details = m_context.registry.action(ActionId::ShowDetails);
+    details->setChecked(stored.value(u"details").toBool(true));
+    connect(details, &QAction::toggled, this, &LocksPage::savePanels);
 }
 
 void LocksPage::savePanels()
 {
-    QJsonObject stored;
-    for (const StoredPanel& panel : storedPanels)
-        stored.insert(QLatin1StringView(panel.name), m_context.registry.action(panel.id)->isChecked());
-    if (m_lastGrouping == ListGrouping::Holder)
-        stored.insert(u"groupBy", QStringLiteral("holder"));
-    if (const QJsonObject activity = m_listAndActivity->choices(); !activity.isEmpty())
-        stored.insert(u"activity", activity);
+    const QJsonObject activity { { QStringLiteral("shown"), m_showsActivity },
+        { QStringLiteral("period"), int(m_parts.activity->period()) } };
+    const QJsonObject stored { { QStringLiteral("details"),
+                                   m_context.registry.action(ActionId::ShowDetails)->isChecked() },
+        { QStringLiteral("view"), QLatin1StringView(listViews.at(indexOfListView(m_grouping)).name) },
+        { QStringLiteral("activity"), activity } };
     m_context.settings.setValue(Setting::Panels, QJsonDocument(stored).toJson(QJsonDocument::Compact));
 }
 
@@ -255,27 +330,46 @@ void LocksPage::setHasLock(bool hasLock)
 
 void LocksPage::wireActivity()
 {
-    connect(m_listAndActivity, &ActivitySplitter::choicesChanged, this, &LocksPage::savePanels);
-    connect(m_listAndActivity, &ActivitySplitter::expandedChanged, this, [this](bool isExpanded) {
-        if (isExpanded)
-            Q_EMIT listHidden();
-        else if (m_parts.activity->isAncestorOf(focusWidget()))
-            m_parts.table->setFocus(Qt::MouseFocusReason); // any other reason would select the first row
-    });
+    connect(m_parts.activity, &ActivityPane::periodChanged, this, &LocksPage::savePanels);
+    connect(m_parts.activity, &ActivityPane::requested, this, &LocksPage::serveActivity);
 
+    // A search lists the matching locks. It still narrows Activity when the user returns there.
+    connect(m_parts.filter, &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
+        if (!filter.isEmpty())
+            showList();
+    });
     connect(m_context.registry.action(ActionId::FocusTable), &QAction::triggered, this, &LocksPage::showList);
     connect(&m_context.session, &Session::momentChanged, this, &LocksPage::showList);
     connect(m_parts.filter, &FilterBar::downPressed, this, &LocksPage::showList);
 }
 
-void LocksPage::expandActivity()
+/// Activity has no selection, so the list shows what a command acts on.
+void LocksPage::serveActivity(ActivityPane::Request request, const LockPlace& group)
+{
+    using Request = ActivityPane::Request;
+    if (request == Request::Leave || request == Request::SelectAll) {
+        showList();
+        if (request == Request::SelectAll)
+            m_parts.table->selectAll();
+        return;
+    }
+    if (group.second.isEmpty())
+        return;
+
+    m_parts.filter->setText({});
+    setView(ListGrouping::LockGroup, false);
+    m_parts.table->selectGroup({ ListGroup::Kind::Pattern, group.second, group.first });
+    m_context.registry.action(request == Request::Release ? ActionId::ForceRelease : ActionId::ShowHolder)->trigger();
+}
+
+void LocksPage::showActivity()
 {
     m_context.pages.open(ActionId::FocusTable);
-    m_listAndActivity->setExpanded(true);
+    setView(m_grouping, true);
     m_parts.activity->focusRows();
 }
 
-void LocksPage::showList() { m_listAndActivity->setExpanded(false); }
+void LocksPage::showList() { setView(m_grouping, false); }
 
 void LocksPage::showPanels()
 {
@@ -317,19 +411,14 @@ void LocksPage::adaptToolBar(bool isNarrow)
     const int filterRow = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 3 * spacing;
     int buttons = 0;
     for (int i = 0; i < m_toolButtons->count(); ++i) {
-        const QWidget* part = m_toolButtons->itemAt(i)->widget();
-        if (part && part != m_parts.trends)
+        if (const QWidget* part = m_toolButtons->itemAt(i)->widget())
             buttons += part->sizeHint().width() + spacing;
     }
 
     const bool wraps = isNarrow || filterRow + buttons > width();
     m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 
-    const int trends = m_parts.trends->minimumSizeHint().width() + spacing;
-    const bool trendsFit = (wraps ? 3 * spacing : filterRow) + buttons + trends <= width();
-    m_parts.trends->setVisible(trendsFit);
-
-    const int used = filterRow + (wraps ? 0 : buttons + (trendsFit ? m_parts.trends->sizeHint().width() + spacing : 0));
+    const int used = filterRow + (wraps ? 0 : buttons);
     const bool textFits = used + m_alertTextWidth <= width();
     m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
 }

@@ -3,23 +3,24 @@
 
 #include "tab/windowcontext.h"
 #include "table/lockgrouper.h"
+#include "trends/activitypane.h"
 
 #include <QWidget>
 
 class QBoxLayout;
+class QButtonGroup;
 class QMenu;
 class QSplitter;
-class QTableView;
 class QToolButton;
 
 namespace lockscope {
 
-class ActivityPane;
-class ActivitySplitter;
 class FilterBar;
+class LockTableView;
 
-/// Lays out the Locks page: the toolbar, the answer line, the list, and the panels beside them. In a narrow window, the
-/// toolbar omits the trends and then wraps, and the details move down, so that the locks keep their main columns.
+/// Lays out the Locks page: the toolbar, the answer line, one table, and the details beside it. The table is the list,
+/// in one of its three groupings, or Activity. In a narrow window, the toolbar wraps and the details move down, so that
+/// the locks keep their main columns. GUI thread.
 class LocksPage final : public QWidget {
     Q_OBJECT
 public:
@@ -27,8 +28,7 @@ public:
     struct Parts {
         QWidget* answer;
         FilterBar* filter;
-        QWidget* trends;
-        QTableView* table;
+        LockTableView* table;
         QWidget* details;
         QWidget* verdict; ///< the heading of the details
         QWidget* holderHint;
@@ -42,9 +42,8 @@ public:
 
     /// The details are visible only while there is a lock to show.
     void setHasLock(bool hasLock);
-    /// Opens this page, with the Activity pane in the place of the list.
-    void expandActivity();
-    void showList(); ///< ends expandActivity()
+    void showActivity(); ///< opens this page with that view
+    void showList(); ///< leaves Activity for the latest grouping
     [[nodiscard]] ListGrouping grouping() const { return m_grouping; }
     [[nodiscard]] QMenu* groupingMenu() const { return m_groupingMenu; } ///< owned by the page
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -61,7 +60,11 @@ protected:
 private:
     [[nodiscard]] QLayout* buildToolBar();
     void buildGrouping();
-    void setGrouping(ListGrouping grouping);
+    [[nodiscard]] QLayout* buildViewButtons();
+    void setView(ListGrouping grouping, bool showsActivity);
+    void showView();
+    void stepGrouping();
+    void serveActivity(ActivityPane::Request request, const LockPlace& group);
     [[nodiscard]] QWidget* buildDetails();
     [[nodiscard]] QWidget* buildNormalButton(QWidget* panel);
     void buildAlertButton(FilterBar& filter);
@@ -72,7 +75,6 @@ private:
     void showPanels();
     void adaptToWidth();
     void adaptToolBar(bool isNarrow);
-    void showGrouping();
 
     const WindowContext m_context;
     const Parts m_parts;
@@ -81,10 +83,11 @@ private:
     QToolButton* m_alertButton = nullptr;
     int m_alertTextWidth = 0; // what its text adds to its width
     QSplitter* m_tableAndSide = nullptr;
-    ActivitySplitter* m_listAndActivity = nullptr;
+    QWidget* m_list = nullptr;
+    QButtonGroup* m_viewButtons = nullptr;
     QMenu* m_groupingMenu = nullptr;
-    ListGrouping m_grouping = ListGrouping::None;
-    ListGrouping m_lastGrouping = ListGrouping::LockGroup; // what the shortcut turns on
+    ListGrouping m_grouping = ListGrouping::LockGroup;
+    bool m_showsActivity = false;
     QWidget* m_details = nullptr;
     bool m_hasLock = false;
 };

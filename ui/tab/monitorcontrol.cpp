@@ -17,7 +17,6 @@
 #include "tab/bannerarea.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
-#include "trends/trendstrip.h"
 
 #include <QDateTime>
 
@@ -29,7 +28,6 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_table(table)
     , m_choice(choice)
     , m_sampler(new TrendSampler(context.session, *table.model(), this))
-    , m_strip(new TrendStrip(m_sampler->trends(), context.window))
     , m_problems(new ProblemList(context.session.trace().problems().diagnosis(), m_sampler->trends(), context.window))
     , m_answer(new AnswerLine(*m_problems, context.session.trace().flow(), context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
@@ -41,10 +39,8 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     // The brief holds of the latest sample have ended by now, and others have begun.
     connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &MonitorControl::refreshRows);
-    connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);
     connect(m_sampler, &TrendSampler::sampled, this,
         [this] { m_context.session.trace().setQuietSince(m_sampler->trends().quietSinceMs()); });
-    connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshStrip);
     connect(&context.session, &Session::statusChanged, this, &MonitorControl::followCircumstances);
     connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followCircumstances);
     connect(
@@ -166,7 +162,5 @@ void MonitorControl::followCircumstances()
         = trace.refusal().isEmpty() && !isTraceRefused(trace) && trace.flow().step() == TraceFlow::Step::Idle;
     m_problems->setCircumstances(adviceTarget(trace), canTrace, isCurrent(healthOf(m_context.session.status())));
 }
-
-void MonitorControl::refreshStrip() { m_strip->refresh(m_context.session.trace().tally(), m_sampler->isRateExact()); }
 
 } // namespace lockscope

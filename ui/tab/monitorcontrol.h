@@ -14,10 +14,9 @@ class GroupDeclarer;
 class ProblemList;
 class TableControl;
 class TrendSampler;
-class TrendStrip;
 struct ConnectionChoice;
 
-/// Connects the trend strip, the answer line and the group rows to the session. GUI thread.
+/// Connects the answer line and the group rows to the session. GUI thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
@@ -25,7 +24,6 @@ public:
     MonitorControl(const WindowContext& context, TableControl& table, const ConnectionChoice& choice);
 
     // Widgets for the tab to place.
-    [[nodiscard]] TrendStrip* strip() const { return m_strip; }
     [[nodiscard]] AnswerLine* answer() const { return m_answer; }
     [[nodiscard]] ProblemList* problems() const { return m_problems; }
 
@@ -41,7 +39,6 @@ Q_SIGNALS:
 private:
     [[nodiscard]] QList<AnswerEntry> hints() const;
     void refreshAnswer();
-    void refreshStrip();
     void refreshRows();
     void followCircumstances();
     void followTrace();
@@ -51,7 +48,6 @@ private:
     TableControl& m_table;
     const ConnectionChoice& m_choice;
     TrendSampler* m_sampler;
-    TrendStrip* m_strip;
     ProblemList* m_problems;
     AnswerLine* m_answer;
     GroupDeclarer* m_declarer;

@@ -45,7 +45,7 @@ constexpr int longestActionKey = 80;
 
 using ReleasedNames = QSet<SuccessWatch::Name>;
 
-/// A collapsed group stands for the locks that it had when it was selected, which its row no longer tells.
+/// A group stands for the locks that it had when it was selected, which its row no longer tells.
 bool mayStandForReleased(const LockTableModel& model, int row, const ReleasedNames& names)
 {
     if (const LockRecord* lock = model.recordAt(row))
@@ -53,8 +53,7 @@ bool mayStandForReleased(const LockTableModel& model, int row, const ReleasedNam
     if (const ExtraRow* extra = model.rows().extraAt(row))
         return names.contains({ extra->match.database, extra->match.key });
 
-    const ListSection* section = model.rows().groupAt(row);
-    return section && !section->isExpanded;
+    return model.rows().groupAt(row) || model.rows().restAt(row);
 }
 
 void deselectLocks(const TableControl& table, const ReleasedNames& names)

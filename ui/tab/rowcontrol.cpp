@@ -48,8 +48,12 @@ RowControl::RowControl(const WindowContext& context, const Parts& parts)
     // The view's own signal for the current row comes first, and shows a lock in the details.
     connect(view, &LockTableView::rowChosen, this, &RowControl::followList);
     connect(view, &LockTableView::groupActivated, this, [this] {
-        if (const LockSubject subject = groupSubject(); !subject.locks.isEmpty())
+        if (const LockSubject subject = historySubject(); !subject.locks.isEmpty())
             sendLockRequest(*this, LockRequest::Action::History, subject);
+    });
+    connect(view, &LockTableView::selectionCountChanged, this, [this] {
+        if (currentGroup())
+            refreshDetails();
     });
     connect(&parts.details, &LockDetailsPanel::lockChanged, this, [this] {
         if (!m_parts.details.lock())
@@ -61,6 +65,7 @@ void RowControl::clear()
 {
     m_parts.problems.clearSelection();
     m_parts.table.view()->selectionModel()->clear();
+    m_parts.details.setSelection({}); // it would follow only from the event loop
     m_parts.details.showNothing();
     refreshDetails();
 }
@@ -75,6 +80,7 @@ void RowControl::showProblem()
     m_parts.table.showHolds(row.locks, suggested > 0 ? suggested : -1);
     if (!m_parts.table.view()->currentLock().isValid())
         m_parts.details.showNothing();
+    refreshGroup();
 }
 
 void RowControl::followList()
@@ -97,7 +103,19 @@ void RowControl::followList()
 
 const ListSection* RowControl::currentGroup() const
 {
-    return m_parts.table.model()->rows().groupAt(m_parts.table.view()->currentIndex().row());
+    const ListRows& rows = m_parts.table.model()->rows();
+    const int row = m_parts.table.view()->currentIndex().row();
+    return rows.restAt(row) ? rows.restAt(row) : rows.groupAt(row);
+}
+
+/// Beside other selected rows, the card is that of the selection.
+void RowControl::refreshGroup()
+{
+    const ListSection* section = currentGroup();
+    if (section && m_parts.table.view()->selectedHolds().rows().size() <= 1)
+        m_parts.details.setGroup(m_parts.table.model()->groupRows().description(*section), groupSubject());
+    else
+        m_parts.details.setGroup({});
 }
 
 void RowControl::refreshDetails()
@@ -107,11 +125,10 @@ void RowControl::refreshDetails()
     const ExtraRow* extra = model->recordAt(row) ? nullptr : model->rows().extraAt(row);
 
     QString text;
-    if (const ListSection* section = currentGroup())
-        text = model->groupRows().details(*section);
-    else if (extra && extra->kind == ExtraRow::Kind::Match)
+    if (extra && extra->kind == ExtraRow::Kind::Match)
         text = extra->text + u"\n\n" + tr("Press Enter or double-click the row to see what happened to this key.");
     m_parts.details.setFinding(text);
+    refreshGroup();
 
     const ProblemLine* selected = m_parts.problems.selectedLine();
     m_parts.details.setProblem(selected ? selected->row.problem : nullptr, selected ? selected->row.lead : nullptr);
@@ -125,11 +142,20 @@ LockSubject RowControl::groupSubject() const
     if (group.kind != ListGroup::Kind::Pattern)
         return {};
 
+    // The past has no trends.
+    const ActivityRow* activity = model->groupRows().activityOf(group);
+    const SharedLock hold = model->rows().sections().firstLocksOf(*currentGroup(), 1).value(0);
     const GroupTrend* trend = model->groupRows().trendOf(group);
-    const SharedLock hold = trend ? trend->holds.oldest.value(0) : SharedLock();
-    const QByteArray key = hold ? hold->key : trend ? trend->firstKey : group.name;
-    return { .locks = { { key, group.database, hold } },
-        .pattern = trend && !trend->hasOtherKeys ? QByteArray() : group.name };
+    const QByteArray known = trend ? trend->firstKey : activity ? activity->group.firstKey : group.name;
+    return { .locks = { { hold ? hold->key : known, group.database, hold } },
+        .pattern = currentGroup()->isPlain ? QByteArray() : group.name };
+}
+
+/// The locks of a holder need not have similar names.
+LockSubject RowControl::historySubject() const
+{
+    const LockSubject group = groupSubject();
+    return group.locks.isEmpty() ? m_parts.table.selection() : group;
 }
 
 std::optional<LockRole> RowControl::normalRole() const
@@ -218,8 +244,10 @@ void RowControl::fillMenu()
         return addLockActions(true, true);
 
     m_menu->addAction(m_context.registry.action(ActionId::ForceRelease));
-    if (const LockSubject subject = groupSubject(); !subject.locks.isEmpty()) {
+    m_menu->addAction(m_context.registry.action(ActionId::ShowHolder));
+    if (const LockSubject subject = historySubject(); !subject.locks.isEmpty())
         addRequest(tr("History"), LockRequest::Action::History, subject);
+    if (const LockSubject subject = groupSubject(); !subject.locks.isEmpty()) {
         addRequest(tr("Test this lock"), LockRequest::Action::Test, subject);
         m_menu->addAction(m_normal);
     }

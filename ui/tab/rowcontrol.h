@@ -46,6 +46,7 @@ private:
     void showProblem();
     void followList();
     void refreshDetails();
+    void refreshGroup();
     void declareNormal();
     void fillMenu();
     void addFindingActions(const ProblemLine& line);
@@ -53,6 +54,7 @@ private:
     void addRequest(const QString& text, LockRequest::Action action, const LockSubject& subject);
     [[nodiscard]] const ListSection* currentGroup() const;
     [[nodiscard]] LockSubject groupSubject() const; ///< of the current row; empty unless that is a lock group
+    [[nodiscard]] LockSubject historySubject() const; ///< of the current row, which is a group or a holder
     [[nodiscard]] std::optional<LockRole> normalRole() const;
 
     const WindowContext m_context;

@@ -123,10 +123,10 @@ LockSubject StoryControl::historySubject() const
     return { { { lock->record.key, lock->record.database, keepsHold ? SharedLock(lock->record) : SharedLock() } } };
 }
 
-/// The expanded Activity pane is the history of all locks. From there, the action leads on to the list of their holds.
+/// The Activity view is the history of all locks. From there, the action leads on to the list of their holds.
 void StoryControl::showAllLocks()
 {
-    if (m_activity.isVisible() && !m_table.view()->isVisible())
+    if (m_activity.isVisible())
         show({});
     else
         Q_EMIT activityWanted();

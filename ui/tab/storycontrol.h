@@ -32,7 +32,7 @@ public:
     void take(const LockDelta& delta, const RecentHolds::Events& events);
 
 Q_SIGNALS:
-    void activityWanted(); ///< the Activity pane should take the place of the list
+    void activityWanted(); ///< the Locks page should show its Activity view
 
 private:
     void showAllLocks();

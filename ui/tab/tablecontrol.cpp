@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/tablecontrol.h"
 
+#include "assessment/holderidentity.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/session.h"
@@ -16,6 +17,7 @@
 #include "locks/verdict.h"
 #include "locktable/emptytext.h"
 #include "locktable/filterbar.h"
+#include "locktable/holdersampler.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/possiblesection.h"
@@ -63,6 +65,7 @@ TableControl::TableControl(const WindowContext& context)
     , m_possible(new PossibleSection(m_session.clock(), context.window))
 {
     m_view->setAccessibleName(tr("Locks"));
+    new HolderSampler(m_session, *m_model, *m_view);
     buildOffers();
     wireHolderHint();
     wireFilter();
@@ -309,6 +312,25 @@ void TableControl::showAllOf(const LockRecord& holder)
     m_filterBar->setText(sameHolderTerm(holder));
 }
 
+bool TableControl::showHolderOfGroup()
+{
+    constexpr qsizetype mostDecodedTokens = 200;
+    const int row = m_view->currentIndex().row();
+    const ListSection* section = m_model->rows().sections().sectionAt(row);
+    if (!section || m_model->recordAt(row))
+        return false;
+
+    // The most notable lock comes first.
+    const QList<SharedLock> locks = m_model->rows().sections().firstLocksOf(*section, mostDecodedTokens);
+    const auto identified
+        = std::ranges::find_if(locks, [](const SharedLock& lock) { return !holderIdentityOf(*lock).key.isEmpty(); });
+    if (identified != locks.end())
+        showAllOf(**identified);
+    else
+        m_model->listAll(section->group);
+    return true;
+}
+
 void TableControl::wireSelection()
 {
     connect(m_view, &LockTableView::selectedLocksChanged, this, [this] { m_mostReleased = -1; });
@@ -442,7 +464,7 @@ void TableControl::showCounts()
     // The total changes with every brief hold, and would contradict their snapshot.
     const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;
     if (!listsOnlySelectedKeys(status.possibleSample)) {
-        m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->totalCount(), picture);
+        m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->shownTotalCount(), picture);
         return;
     }
 

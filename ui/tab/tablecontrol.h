@@ -40,6 +40,9 @@ public:
     /// Shows what has changed. Where all is told anew, the table stays where it was scrolled to.
     void apply(LockDelta&& delta);
     void showAllOf(const LockRecord& holder);
+    /// Lists the locks of the holder of the current row, if that is a group or a holder, and returns whether it is. A
+    /// row without an identified holder lists its own locks.
+    bool showHolderOfGroup();
     /// The account of the connection; empty for the default one.
     void setUser(const QString& user) { m_user = user; }
     /// Selects these holds, and clears a filter that hides one. A release takes the first `mostReleased`; -1: all.

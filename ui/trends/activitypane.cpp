@@ -14,20 +14,34 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMenu>
-#include <QToolButton>
+
+#include <optional>
 
 namespace lockscope {
+
+namespace {
+
+std::optional<ActivityPane::Request> activityRequestOf(const QKeyEvent& event)
+{
+    using Request = ActivityPane::Request;
+    if (event.key() == Qt::Key_Escape)
+        return Request::Leave;
+    if (event.key() == Qt::Key_Delete)
+        return Request::Release;
+    if (event.key() == Qt::Key_H && event.modifiers() == Qt::ControlModifier)
+        return Request::ShowHolder;
+    return event.matches(QKeySequence::SelectAll) ? std::optional(Request::SelectAll) : std::nullopt;
+}
+
+} // namespace
 
 ActivityPane::ActivityPane(QWidget* parent)
     : QWidget(parent)
     , m_groups(new GroupMetricsModel(this))
     , m_header(new QWidget(this))
-    , m_fold(new QToolButton(m_header))
     , m_count(mutedLabel({}, m_header))
     , m_note(new ElidedLabel(m_header))
     , m_period(new QComboBox(m_header))
-    , m_expand(new QToolButton(m_header))
     , m_view(new GroupMetricsView(*m_groups, this))
 {
     setObjectName(QStringLiteral("activityPane"));
@@ -35,23 +49,11 @@ ActivityPane::ActivityPane(QWidget* parent)
     buildHeader();
     m_view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     addParts(flushLayout<QVBoxLayout>(this, 0), { m_header, { m_view, 1 } });
-
-    addResizeAction(tr("Increase height"), Qt::ALT | Qt::SHIFT | Qt::Key_Up, 1);
-    addResizeAction(tr("Decrease height"), Qt::ALT | Qt::SHIFT | Qt::Key_Down, -1);
-    setForm(Form::HeaderOnly);
     followRows();
 }
 
 void ActivityPane::buildHeader()
 {
-    m_fold->setObjectName(QStringLiteral("activityFold"));
-    m_fold->setText(tr("Activity"));
-    m_fold->setAutoRaise(true);
-    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_fold->setIconSize({ 10, 10 });
-    makeBold(m_fold);
-    connect(m_fold, &QToolButton::clicked, this, &ActivityPane::foldClicked);
-
     m_period->setObjectName(QStringLiteral("activityPeriod"));
     m_period->setAccessibleName(tr("Activity period"));
     // In the order of ActivityPeriod.
@@ -60,22 +62,9 @@ void ActivityPane::buildHeader()
     keepFromWheel(m_period);
     connect(m_period, &QComboBox::currentIndexChanged, this, &ActivityPane::periodChanged);
 
-    m_expand->setObjectName(QStringLiteral("activityExpand"));
-    m_expand->setAutoRaise(true);
-    connect(m_expand, &QToolButton::clicked, this, &ActivityPane::expandClicked);
-
     m_header->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    addParts(paddedLayout<QHBoxLayout>(m_header, { tightMargin, fineMargin, controlSpacing, fineMargin }, 8),
-        { m_fold, m_count, { m_note, 1 }, m_period, m_expand });
-}
-
-void ActivityPane::addResizeAction(const QString& text, const QKeySequence& key, int steps)
-{
-    QAction* action = m_view->menu()->addAction(text);
-    action->setShortcut(key);
-    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    addAction(action);
-    connect(action, &QAction::triggered, this, [this, steps] { Q_EMIT resizeRequested(steps); });
+    addParts(paddedLayout<QHBoxLayout>(m_header, { controlSpacing, tightMargin, controlSpacing, fineMargin }, 8),
+        { m_count, { m_note, 1 }, m_period });
 }
 
 void ActivityPane::setTable(const ActivityTable& table, const ActivitySearch& search)
@@ -98,7 +87,6 @@ void ActivityPane::followRows()
         = m_groups->table().isIncomplete ? tr("Incomplete: some holds may have been missed.") : QString();
     if (note != m_note->text())
         m_note->setText(note);
-    Q_EMIT rowsChanged();
 }
 
 QString ActivityPane::countText() const
@@ -111,45 +99,11 @@ QString ActivityPane::countText() const
     return active == 1 ? tr("1 group") : tr("%1 groups").arg(active);
 }
 
-bool ActivityPane::hasRows() const { return m_groups->rowCount() > 0; }
-
-qint64 ActivityPane::endMs() const { return m_groups->table().endMs; }
-
 void ActivityPane::setPeriod(ActivityPeriod period) { m_period->setCurrentIndex(int(period)); }
 
 ActivityPeriod ActivityPane::period() const { return ActivityPeriod(m_period->currentIndex()); }
 
-int ActivityPane::headerHeight() const { return m_header->sizeHint().height(); }
-
-int ActivityPane::leastOpenHeight() const
-{
-    return headerHeight() + m_view->horizontalHeader()->sizeHint().height()
-        + m_view->verticalHeader()->defaultSectionSize();
-}
-
-int ActivityPane::fullHeight() const
-{
-    return leastOpenHeight() + std::max(m_groups->rowCount() - 1, 0) * m_view->verticalHeader()->defaultSectionSize();
-}
-
 void ActivityPane::focusRows() { m_view->setFocus(Qt::OtherFocusReason); }
-
-void ActivityPane::setForm(Form form)
-{
-    if (std::exchange(m_form, form) == form)
-        return;
-
-    const bool isOpen = form != Form::HeaderOnly;
-    if (!isOpen && m_view->hasFocus())
-        m_fold->setFocus(Qt::OtherFocusReason);
-    m_view->setVisible(isOpen);
-    m_fold->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
-    m_fold->setToolTip(isOpen ? tr("Hide the activity") : tr("Show the activity"));
-    m_expand->setText(form == Form::Expanded ? tr("Show list") : tr("Expand"));
-
-    // Below the list, the splitter's handle is the upper margin.
-    layout()->setContentsMargins(0, form == Form::Expanded ? tightMargin : 0, 0, 0);
-}
 
 bool ActivityPane::event(QEvent* event)
 {
@@ -157,15 +111,15 @@ bool ActivityPane::event(QEvent* event)
         Q_EMIT shown();
 
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    const int key = isKey ? static_cast<QKeyEvent*>(event)->key() : 0;
-    const bool leavesExpanded = key == Qt::Key_Escape && m_form == Form::Expanded;
-    // Del would seem to act on the focused group, but would release the lock that is selected in the list.
-    if (!leavesExpanded && key != Qt::Key_Delete)
+    const std::optional<Request> request = isKey ? activityRequestOf(*static_cast<QKeyEvent*>(event)) : std::nullopt;
+    if (!request)
         return QWidget::event(event);
 
     event->accept();
-    if (leavesExpanded && event->type() == QEvent::KeyPress)
-        Q_EMIT expandClicked();
+    if (event->type() == QEvent::KeyPress) {
+        const int row = m_view->hasFocus() ? m_view->currentIndex().row() : -1;
+        Q_EMIT requested(*request, m_groups->rows().value(row).group.place);
+    }
     return true;
 }
 

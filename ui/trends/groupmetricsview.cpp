@@ -75,7 +75,11 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     header->setSectionsClickable(true);
     header->setSortIndicator(-1, Qt::AscendingOrder);
     connect(header, &QHeaderView::sectionClicked, this, &GroupMetricsView::cycleSort);
-    // Visible columns change only with the width.
+    // Visible columns change only with the width, and for the first rows.
+    connect(&groups, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex&, int first) {
+        if (first == 0)
+            fitColumns();
+    });
     connect(&groups, &QAbstractItemModel::dataChanged, this, [this] {
         if (!isVisible())
             fitColumns();

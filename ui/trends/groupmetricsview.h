@@ -17,7 +17,6 @@ public:
     /// `groups` outlives it.
     GroupMetricsView(GroupMetricsModel& groups, QWidget* parent);
 
-    [[nodiscard]] QMenu* menu() const { return m_menu; } ///< the context menu
     [[nodiscard]] int hoveredRow() const { return m_hoveredRow; } ///< -1: none
 
 protected:

@@ -16,6 +16,7 @@ struct LockCard {
     QString count {}; ///< `200 locks`; empty for one lock
     QString reason {}; ///< a phrase or sentences; empty if the facts explain the verdict
     std::array<CardValue, cardFacts.size()> facts {};
+    QList<CardEvidence> figures {}; ///< further facts; only the card of a group has them
     QStringList warnings {}; ///< sentences that bear on a release; no layout may fold them away
     CardStep next {};
     QList<CardStep> furtherSteps {}; ///< later batches, prevention and declarations

@@ -4,6 +4,7 @@
 #include "assessment/closedhosts.h"
 #include "assessment/commoncause.h"
 #include "assessment/holderconnection.h"
+#include "assessment/holderidentity.h"
 #include "assessment/holdertext.h"
 #include "assessment/thresholds.h"
 #include "families/model/lockholders.h"
@@ -139,12 +140,9 @@ BatchHolders::BatchHolders(QList<ReleaseCandidate>& candidates)
         lock.process = processOfCandidate(candidate);
         lock.ownRisk = riskOfLockItself(candidate.seen);
 
-        // The locks of one host differ in their connection, and version 1 UUIDs can differ in their process.
-        const QString host = processOrHostName(candidate.seen);
-        const QByteArray origin = lock.process.isEmpty() ? QByteArray() : tokenOriginOf(candidate.seen);
-        const bool isNamedByToken = !origin.isEmpty() && origin == lock.process;
-        lock.name = isNamedByToken || host.isEmpty() ? candidate.seen.extras->owner : host;
-        lock.holder = origin.isEmpty() ? lock.name.toUtf8() : origin;
+        const HolderIdentity identity = holderIdentityOf(candidate.seen);
+        lock.name = identity.name;
+        lock.holder = identity.key;
 
         noteEvidence(candidate, index);
         if (!lock.process.isEmpty()) {

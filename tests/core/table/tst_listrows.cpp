@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/listrows.h"
 
+#include "assessment/assessmenttext.h"
+#include "assessment/holderidentity.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "locks/verdict.h"
+#include "operations/release/holdercensus.h"
 #include "support/randomlocks.h"
 #include "support/testseed.h"
 #include "table/distincttext.h"
+#include "table/holdermatch.h"
+#include "trends/grouppasts.h"
 
 #include <QTest>
 
@@ -34,6 +40,68 @@ void change(LockView& view, std::vector<SharedLock> changed, std::vector<LockId>
     (void)view.absorb(std::move(delta), {});
 }
 
+/// A list in the usual order, whose locks are healthy.
+struct GroupedList {
+    explicit GroupedList(ListGrouping grouping = ListGrouping::LockGroup)
+    {
+        LockArrangement job = view.beginArrangement({}, usualLockSort, {}, grouping);
+        arrange(job);
+        view.carryOut(view.adopt(std::move(job), {}));
+    }
+
+    LockRecord& add(const QByteArray& key)
+    {
+        LockRecord& lock = locks[key] = lockInSlot(nextSlot++, key);
+        lock.family = plainFamily;
+        lock.confidence = 1;
+        lock.lease = std::chrono::minutes(10);
+        lock.firstSeen = lock.acquiredAt = lock.verifiedAt = steadyNow();
+        lock.deadline = lock.firstSeen + std::chrono::minutes(10);
+        return lock;
+    }
+    void add(const QByteArray& prefix, int count)
+    {
+        for (int i = 1; i <= count; ++i)
+            add(prefix + QByteArray::number(i));
+    }
+    void remove(const QByteArray& key) { change(view, {}, { locks.take(key).id }); }
+
+    /// Updates the rows. A group is `name=held`, and its rest is `+count`.
+    QByteArray shown()
+    {
+        change(view, std::vector<SharedLock>(locks.cbegin(), locks.cend()));
+        view.carryOut(view.plan({}));
+        rows.update();
+
+        QByteArrayList texts;
+        for (qsizetype row = 0; row < rows.count(); ++row) {
+            if (const ListSection* group = rows.groupAt(row))
+                texts += group->group.name + '=' + QByteArray::number(group->held);
+            else if (const ListSection* rest = rows.restAt(row))
+                texts += '+' + QByteArray::number(rows.sections().restOf(*rest));
+            else
+                texts += rows.recordAt(row)->key;
+        }
+        return texts.join(' ');
+    }
+
+    LockView view;
+    ListRows rows { view };
+    QMap<QByteArray, LockRecord> locks;
+    quint32 nextSlot = 0;
+};
+
+ListGroup groupNamed(const QByteArray& pattern) { return { ListGroup::Kind::Pattern, pattern }; }
+
+void nameByTrace(LockRecord& lock, const QByteArray& address, TraceCertainty certainty = TraceCertainty::Observed)
+{
+    HoldEvidence evidence;
+    evidence.holders.emplace_back().client.address = address;
+    evidence.holders.first().certainty = certainty;
+    lock.extras.set(&LockExtras::owner, tracedOwnerText(evidence.holders.first(), {}));
+    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+}
+
 } // namespace
 
 class ListRowsTest final : public QObject {
@@ -45,7 +113,14 @@ private Q_SLOTS:
     void groupsWithProblemsComeFirst();
     void aSearchedKeyKeepsOneRow();
     void aHolderIsAProcess();
-    void aHolderHasItsWorstLockAndItsTracedName();
+    void aHolderIsNeverASocket();
+    void aHolderHasARowForEachState();
+    void aLongGroupListsItsMostNotableLocks();
+    void aGroupWithBriefHoldsStartsFolded();
+    void recentGroupsStayWhileTheyAreFree();
+    void atMostTwentyFreeLocksStay();
+    void problemsComeBeforeWaitersAndNotes();
+    void aFoldedPossibleLockIsNotSelected();
     void groupsAreBounded();
     void shortenedTextsStayDistinct_data();
     void shortenedTextsStayDistinct();
@@ -89,20 +164,22 @@ void ListRowsTest::groupsFollowRandomChanges()
         view.carryOut(view.plan({}));
         rows.update();
         for (const QList<ListSection> all = rows.sections().sections(); const ListSection& section : all)
-            rows.sections().setExpanded(section.group, true);
+            rows.sections().listAll(section.group);
         rows.update();
         if (step == 0)
             continue;
 
-        QList<ListSection> sections = rows.sections().sections();
-        QCOMPARE(
-            rows.count() - std::ranges::count(sections, false, &ListSection::isPlain), qsizetype(traffic.all().size()));
-        if (sort == LockSort { isByHolder ? LockColumn::Owner : LockColumn::Key, Qt::DescendingOrder })
-            std::ranges::reverse(sections);
-        const bool hasProblemsFirst = isByHolder && sort.column == LockColumn::State;
-        QVERIFY(hasProblemsFirst
-            || std::ranges::adjacent_find(sections, std::not_fn(isListedBefore), &ListSection::group)
-                == sections.end());
+        const QList<ListSection> sections = rows.sections().sections();
+        QCOMPARE(rows.count() - std::ranges::count(sections, true, &ListSection::hasOwnRow),
+            qsizetype(traffic.all().size()));
+        const auto isOutOfOrder = [&](const ListSection& one, const ListSection& next) {
+            const LockRecord& first = *view.recordAt(one.firstLock);
+            return sort.column == LockColumn::Key
+                ? !isListedBefore(one.group, next.group)
+                : std::is_gt(LockOrder(sort).compareColumn(first, *view.recordAt(next.firstLock)));
+        };
+        QVERIFY(
+            sort.column == LockColumn::State || std::ranges::adjacent_find(sections, isOutOfOrder) == sections.end());
         for (qsizetype row = 0; row < rows.count(); ++row) {
             const LockRecord* lock = rows.recordAt(row);
             QVERIFY(lock ? rows.rowOf(lock->id) == row : rows.groupAt(row)->held > 0);
@@ -189,44 +266,159 @@ void ListRowsTest::aHolderIsAProcess()
     QCOMPARE(groupOf("c0e7e536-4886-4a7e-9d2b-5f1c0a9e7b31").kind, ListGroup::Kind::UnknownHolder);
 }
 
-void ListRowsTest::aHolderHasItsWorstLockAndItsTracedName()
+void ListRowsTest::aHolderIsNeverASocket()
 {
-    const auto lockOf = [](quint32 slot, const QByteArray& client) {
-        LockRecord lock = lockInSlot(slot, "lock:" + QByteArray::number(slot));
-        lock.family = FamilyRegistry::instance().byName("redisson");
-        lock.type = KeyType::Hash;
-        lock.token = client + "-1c2d-4e5f-8a9b-0c1d2e3f4a5b:57";
-        lock.confidence = 1;
-        lock.deadline = SteadyTime() + std::chrono::seconds(30);
-        return lock;
-    };
-    LockRecord stuck = lockOf(2, "f4d3b46a");
-    stuck.deadline = noDeadline;
-    stuck.state = LockState::NoTtl;
-    LockRecord traced = lockOf(1, "f4d3b46a");
-    HoldEvidence evidence;
-    evidence.holders.emplace_back().client.name = "transfer-b";
-    traced.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    for (const TraceCertainty certainty : { TraceCertainty::Observed, TraceCertainty::Probable }) {
+        GroupedList list(ListGrouping::Holder);
+        nameByTrace(list.add("job:1"), "10.0.4.35:5001", certainty);
+        nameByTrace(list.add("job:2"), "10.0.4.35:5002", certainty);
+        nameByTrace(list.add("job:3"), "10.0.4.3:5001", certainty);
+        const QByteArray prefix = certainty == TraceCertainty::Probable ? "probably " : "";
+        QCOMPARE(list.shown(), QByteArray(prefix + "10.0.4.35=2 " + prefix + "10.0.4.3=1"));
 
-    for (const LockColumn column : { LockColumn::State, LockColumn::Key }) {
-        LockView view;
-        ListRows rows(view);
-        change(view, { lockOf(0, "04d3b46a"), lockOf(3, "04d3b46a"), traced, stuck });
-        LockArrangement job = view.beginArrangement({}, { column, Qt::DescendingOrder }, {}, ListGrouping::Holder);
-        arrange(job);
-        view.carryOut(view.adopt(std::move(job), {}));
-        rows.update();
+        const LockRecord& lock = list.locks["job:1"];
+        QCOMPARE(lockCell(lock, LockColumn::Owner, { .longestHolder = 64 }, {}, {}).toUtf8(),
+            QByteArray(prefix + "10.0.4.35"));
+        const LockFilter filter = LockFilter::parse(sameHolderTerm(lock));
+        QVERIFY(filter.accepts(lock, {}) && filter.accepts(list.locks["job:2"], {}));
+        QVERIFY(!filter.accepts(list.locks["job:3"], {}) && dependsOnHolder(filter, lock, {}));
 
-        QCOMPARE(rows.count(), 2);
-        const int row = column == LockColumn::State ? 0 : 1;
-        QVERIFY(rows.groupAt(row)->worst && rows.groupAt(row)->worst->id == stuck.id);
-        QVERIFY(rows.groupAt(row)->tracedName.contains(u"transfer-b"));
-        QVERIFY(!rows.groupAt(1 - row)->worst && rows.groupAt(1 - row)->tracedName.isEmpty());
-
-        change(view, {}, { stuck.id });
-        (void)rows.countWaiting({});
-        QVERIFY(!rows.groupAt(row)->worst);
+        // The trace has not seen another holder of the same lock.
+        QVERIFY(!filter.accepts(withOnlyHolder(lock, { "another-token", -1, 1, lock.mode }), {}));
     }
+}
+
+void ListRowsTest::aHolderHasARowForEachState()
+{
+    GroupedList list(ListGrouping::Holder);
+    for (const char* key : { "job:1", "job:2", "job:3" })
+        list.add(key).token = QByteArray("web-1:77:0badcafe").append(key[4]);
+    QCOMPARE(list.shown(), "process/web-1:77=3");
+
+    HolderCensus census { list.view.rows() };
+    assessHolders(census);
+    QCOMPARE(census.result->rows.size(), 1);
+    QCOMPARE(census.result->members.size(), 3);
+
+    // A stopped holder comes first, and its locks move with the next plan.
+    HolderRows divided = *census.result;
+    HolderRows::Member& stopped = divided.members[list.locks["job:2"].id];
+    stopped.row.state = Liveness::Gone;
+    divided.rows.insert(stopped.row, { u"web-1"_s, u"Disconnected"_s });
+    list.view.setHolderRows(std::make_shared<const HolderRows>(divided));
+    QCOMPARE(list.shown(), "process/web-1:77=1 process/web-1:77=2");
+    const auto [state, row] = list.rows.sections().holderOf(*list.rows.groupAt(0));
+    QVERIFY(state == Liveness::Gone && row.evidence == u"Disconnected");
+    QCOMPARE(list.rows.locksOf(*list.rows.groupAt(0)).value(0)->key, "job:2");
+
+    // The next holder of that lock has not stopped.
+    list.locks["job:2"].token = "web-2:78:0badcafe";
+    QCOMPARE(list.shown(), "process/web-1:77=2 process/web-2:78=1");
+}
+
+void ListRowsTest::aLongGroupListsItsMostNotableLocks()
+{
+    GroupedList list;
+    list.add("job:", 4);
+    list.add("scheduler");
+    QCOMPARE(list.shown(), "job:*=4 job:1 job:2 job:3 job:4 scheduler");
+    list.add("job:5");
+    QCOMPARE(list.shown(), "job:*=5 job:1 job:2 job:3 +2 scheduler");
+    list.add("job:6").extras.set(&LockExtras::waiters, 1);
+    QCOMPARE(list.shown(), "job:*=6 job:6 job:1 job:2 +3 scheduler");
+    QCOMPARE(list.rows.locksOf(*list.rows.groupAt(0)).size(), 6);
+
+    QVERIFY(list.rows.sections().reveal({ list.locks["job:5"].id }));
+    QCOMPARE(list.shown(), "job:*=6 job:6 job:1 job:2 job:5 +2 scheduler");
+    list.rows.sections().listAll(groupNamed("job:*"));
+    QCOMPARE(list.shown(), "job:*=6 job:6 job:1 job:2 job:3 job:4 job:5 scheduler");
+}
+
+void ListRowsTest::aGroupWithBriefHoldsStartsFolded()
+{
+    const auto pastsWith = [](qint64 holdMs, qint64 heldMs) {
+        ActivityTable table;
+        ActivityRow& row = table.rows.emplace_back();
+        row.group = { .place = { 0, "job:*" }, .firstKey = "job:1", .hasOtherKeys = true };
+        row.total.acquisitions = row.total.endings = 10;
+        row.total.heldMs = heldMs;
+        row.total.lengths.add(holdMs);
+        return groupPastsOf(table);
+    };
+    GroupedList list;
+    list.add("job:", 2);
+    list.rows.sections().setPasts(pastsWith(2000, 20'000));
+    QCOMPARE(list.shown(), "job:*=2 job:1 job:2");
+    list.rows.sections().setPasts(pastsWith(40, 240'000)); // most of its holds have not ended
+    QCOMPARE(list.shown(), "job:*=2 job:1 job:2");
+    QVERIFY(list.rows.sections().setPasts(pastsWith(40, 400)));
+    QCOMPARE(list.shown(), "job:*=2");
+
+    QVERIFY(!list.rows.sections().setPasts(pastsWith(2000, 20'000)));
+    list.rows.sections().setExpanded(groupNamed("job:*"), true);
+    QCOMPARE(list.shown(), "job:*=2 job:1 job:2");
+}
+
+void ListRowsTest::recentGroupsStayWhileTheyAreFree()
+{
+    GroupedList list;
+    list.rows.sections().setPasts({ { .group = groupNamed("cart:*"), .acquisitions = 1, .hasOtherKeys = true },
+        { .group = groupNamed("export"), .acquisitions = 2 }, { .group = groupNamed("once"), .acquisitions = 1 } });
+    QCOMPARE(list.shown(), "cart:*=0 export=0");
+    list.add("export");
+    list.add("once");
+    QCOMPARE(list.shown(), "cart:*=0 export once");
+    list.remove("export");
+    list.remove("once");
+    QCOMPARE(list.shown(), "cart:*=0 export=0");
+
+    // The user has selected the free lock, and not its next hold.
+    list.rows.sections().setSelectedGroups({ groupNamed("export") });
+    list.add("export");
+    QCOMPARE(list.shown(), "cart:*=0 export=1");
+    list.remove("export");
+
+    list.rows.sections().setPasts({});
+    QCOMPARE(list.shown(), "");
+}
+
+void ListRowsTest::atMostTwentyFreeLocksStay()
+{
+    QList<GroupPast> pasts;
+    for (char letter = 'a'; letter <= 'z'; ++letter)
+        pasts.append({ .group = groupNamed(QByteArray(1, letter)), .acquisitions = 200 - letter });
+    GroupedList list;
+    list.rows.sections().setPasts(pasts);
+    const QByteArray busiest = list.shown();
+    QVERIFY(list.rows.count() == 20 && busiest.startsWith("a=0") && busiest.endsWith("t=0"));
+
+    pasts.last().acquisitions = 1000;
+    QVERIFY(!list.rows.sections().setPasts(pasts));
+    QCOMPARE(list.shown(), busiest);
+}
+
+void ListRowsTest::problemsComeBeforeWaitersAndNotes()
+{
+    GroupedList list;
+    for (const char* key : { "alpha", "busy", "noted", "stuck", "wanted" })
+        list.add(key);
+    QCOMPARE(list.shown(), "alpha busy noted stuck wanted");
+
+    list.locks["wanted"].extras.set(&LockExtras::waiters, 1);
+    list.rows.sections().setProblemRanks({ { groupNamed("stuck"), 1 } });
+    list.rows.sections().setPasts({ { .group = groupNamed("noted"), .acquisitions = 1, .hasNote = true },
+        { .group = groupNamed("busy"), .acquisitions = 500 } });
+    QCOMPARE(list.shown(), "stuck wanted noted alpha busy");
+}
+
+void ListRowsTest::aFoldedPossibleLockIsNotSelected()
+{
+    GroupedList list;
+    list.add("job:", 6);
+    list.locks["job:6"].confidence = 0.4F;
+    QVERIFY(isPossible(list.locks["job:6"]));
+    QCOMPARE(list.shown(), "job:*=6 job:1 job:2 job:3 +3");
+    QCOMPARE(list.rows.locksOf(*list.rows.groupAt(0)).size(), 5);
 }
 
 void ListRowsTest::groupsAreBounded()

@@ -335,14 +335,14 @@ void SettingsTest::windowRemembersItsLayout()
     {
         TabInShell host(factory, settings, {});
         DeploymentTab& window = host.window;
-        window.registry().action(ActionId::ShowMonitor)->setChecked(true);
+        window.registry().action(ActionId::ShowMonitor)->trigger();
         window.model()->sort(int(LockColumn::Key), Qt::DescendingOrder);
         window.view()->sortByColumn(int(LockColumn::Key), Qt::DescendingOrder);
         window.close();
     }
     TabInShell host(factory, settings, {});
     DeploymentTab& window = host.window;
-    QVERIFY(window.registry().action(ActionId::ShowMonitor)->isChecked());
+    QCOMPARE(window.model()->grouping(), ListGrouping::LockGroup);
     QVERIFY(window.registry().action(ActionId::ShowDetails)->isChecked());
     QCOMPARE(window.model()->sortSpec(), (LockSort { LockColumn::Key, Qt::DescendingOrder }));
 }

@@ -117,6 +117,13 @@ void RandomUser::choose(bool isNewChoice, const std::function<void()>& input)
     const Holds heldBefore = highlighted(false);
     input();
 
+    // The row of a group stands for its locks, whether their rows are highlighted or not.
+    for (const QList<int> selected = m_view->selectedHolds().rows(); const int row : selected) {
+        if (m_model->rows().groupAt(row) || m_model->rows().restAt(row))
+            m_view->selectionModel()->select(
+                m_model->index(row, 0), QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
+    }
+
     const Holds held = highlighted(false);
     const Holds before = std::exchange(m_chosen, highlighted());
     for (auto hold = m_chosen.begin(); hold != m_chosen.end(); ++hold) {
@@ -239,8 +246,8 @@ void RandomUser::step()
     // A collapsed group stands for locks that have no rows, so this user opens every group.
     for (const QList<ListSection> sections = m_model->rows().sections().sections();
          const ListSection& section : sections) {
-        if (!section.isExpanded)
-            m_model->setExpanded(section.group, true);
+        if (!section.isPlain && !(section.isExpanded && section.isWhole))
+            m_model->listAll(section.group);
     }
 
     // Unless the rows are held still, each own hold has exactly one row, which is pinned.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdertext.h"
 #include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -128,6 +129,28 @@ struct ListWindow : WindowFixture {
     LockTableView* view = window.view();
 };
 
+/// 67 locks in nine groups, in the Groups view at 1280×720.
+struct NineGroupsWindow : WindowFixture {
+    NineGroupsWindow()
+        : WindowFixture({ .locks = 0 })
+    {
+        shell.resize(1280, 720);
+        groupList(window, ListGrouping::LockGroup);
+        const auto put
+            = [this](const QByteArray& key) { fake->put(key, ListWindow::uuid(), 1h, LockEventKind::Found); };
+        for (int i = 0; i < 42; ++i)
+            put("mutex:shard:" + QByteArray::number(i));
+        for (int i = 0; i < 18; ++i)
+            put("ingest:partition:" + QByteArray::number(i) + ":lock");
+        for (const char* key : { "billing:invoice-run:lock", "reindex:orders:lock", "reindex:products:lock",
+                 "reindex:reviews:lock", "reindex:users:lock", "report:daily-rollup", "scheduler-leader" })
+            put(key);
+    }
+
+    LockTableModel* model = window.model();
+    LockTableView* view = window.view();
+};
+
 bool isWhollyVisible(const QWidget& widget)
 {
     for (const QWidget* outer = widget.parentWidget(); outer; outer = outer->parentWidget()) {
@@ -156,7 +179,12 @@ private Q_SLOTS:
     void aProblemSelectsItsLocks();
     void detailsWrapALongKey();
     void allLocksAreTwoKeysAway();
-    void groupsFoldHeldLocksAndOpenOnlyOnRequest();
+    void theFirstScreenShowsEveryGroup();
+    void noColumnAppearsBesideGroups();
+    void theKeyboardOpensAndReleasesGroups();
+    void aSearchOrASelectionListsFoldedLocks();
+    void theViewsTakeTurnsAndEarlierSettingsOpen();
+    void holdersAreTheRowsOfTheReleaseDialog();
     void aProcessIsOneHolder();
     void rowsStayUnderARestingPointer();
     void bannersHideNothing_data();
@@ -256,7 +284,8 @@ void LockListTest::aGroupRowSumsUpItsLocks()
     groupList(ui.window, ListGrouping::LockGroup);
 
     const auto cell = [&ui](LockColumn column) { return ui.cell(ui.rowOf(u"lock:order:*"_s), column); };
-    QTRY_VERIFY_WITH_TIMEOUT(cell(LockColumn::State).startsWith(u"30 held · ≥ 2 waiting"), listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        cell(LockColumn::State) == u"30 held" && cell(LockColumn::Waiters) == u"≥ 2", listPatience);
     QVERIFY2(cell(LockColumn::Remaining).startsWith(u"10"), qPrintable(cell(LockColumn::Remaining)));
     QVERIFY(!cell(LockColumn::Owner).isEmpty() && !cell(LockColumn::Held).isEmpty());
     QVERIFY(ui.model->recordAt(ui.rowOf(u"billing:lock"_s)));
@@ -367,39 +396,175 @@ void LockListTest::allLocksAreTwoKeysAway()
     QCOMPARE(ui.window.filterBar()->text(), u"video"_s);
 }
 
-void LockListTest::groupsFoldHeldLocksAndOpenOnlyOnRequest()
+void LockListTest::theFirstScreenShowsEveryGroup()
+{
+    const NineGroupsWindow ui;
+    QVERIFY(ui.settle());
+    QCOMPARE(ui.model->totalCount(), 67);
+    QCOMPARE(ui.model->rows().sections().sections().size(), 9);
+    QCOMPARE(ui.model->rowCount(), 17);
+    QTRY_VERIFY(ui.view->rowViewportPosition(16) + ui.view->rowHeight(16) <= ui.view->viewport()->height());
+    QCOMPARE(ui.shell.size(), QSize(1280, 720));
+
+    const auto cell = [&ui](int row, LockColumn column) { return ui.model->index(row, int(column)).data().toString(); };
+    const int shards = listRowOf(*ui.model, u"mutex:shard:*"_s);
+    QCOMPARE(cell(shards, LockColumn::State), u"42 held"_s);
+    for (int row = shards + 1; row <= shards + 3; ++row)
+        QCOMPARE(cell(row, LockColumn::Token), QString::fromLatin1(ui.model->recordAt(row)->token));
+    QCOMPARE(cell(shards + 4, LockColumn::Key), u"39 more"_s);
+    QVERIFY(ui.model->recordAt(listRowOf(*ui.model, u"scheduler-leader"_s)));
+    for (const LockColumn column : { LockColumn::Owner, LockColumn::Token, LockColumn::Held, LockColumn::Remaining })
+        QVERIFY(!ui.view->isColumnHidden(int(column)));
+    QCOMPARE_GE(ui.view->columnWidth(int(LockColumn::State)) - 2 * LockCellDelegate::margin,
+        ui.view->fontMetrics().horizontalAdvance(u"1,000,000 held"_s));
+    keepPicture(ui.shell, u"groups-first-screen"_s);
+
+    QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, cellCenter(*ui.view, shards + 4));
+    QCOMPARE(ui.model->rowCount(), 17 + 38);
+    QVERIFY(ui.view->selectedLocks().isEmpty());
+}
+
+void LockListTest::noColumnAppearsBesideGroups()
+{
+    const NineGroupsWindow ui;
+    QVERIFY(ui.settle());
+    const auto columns = [&ui] {
+        QList<bool> hidden;
+        for (int column = 0; column < lockColumnCount; ++column)
+            hidden += ui.view->isColumnHidden(column);
+        return hidden;
+    };
+    QTRY_VERIFY(!ui.view->isColumnHidden(int(LockColumn::Waiters)));
+    const QList<bool> before = columns();
+
+    LockRecord wanted = *ui.fake->lock("scheduler-leader");
+    wanted.extras.set(&LockExtras::waiters, 2);
+    ui.fake->putRecord(wanted);
+    QTRY_COMPARE_WITH_TIMEOUT(listRowOf(*ui.model, u"scheduler-leader"_s), 0, listPatience);
+    ui.view->setColumnWanted(LockColumn::Waiters, true);
+    ui.view->setFamilyRedundant(false);
+    QCOMPARE(columns(), before);
+}
+
+void LockListTest::theKeyboardOpensAndReleasesGroups()
 {
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
     ui.action(ActionId::ShowMonitor)->trigger();
-    QCOMPARE(ui.model->rowCount(), 12);
-    ui.shell.resize(1920, 1080);
-    ui.fake->put("lock:cart:3", ListWindow::uuid(), 1h);
-    const auto status = [&ui] { return ui.cell(ui.rowOf(u"lock:cart:*"_s), LockColumn::State); };
-    QTRY_COMPARE_WITH_TIMEOUT(status(), u"3 held"_s, listPatience);
-    QCOMPARE(ui.model->rowCount(), 12);
+    constexpr int rows = 3 + 5 + 8 * 3;
+    QCOMPARE(ui.model->rowCount(), rows);
 
-    ui.click(u"lock:cart:*"_s);
-    QCOMPARE(ui.releasedKeys(), (QByteArrayList { "lock:cart:1", "lock:cart:2", "lock:cart:3" }));
-    QVERIFY2(visibleText(*ui.window.details()).contains(u"lock:cart:*\n\n3 held"),
-        qPrintable(visibleText(*ui.window.details())));
+    // A group stands for all its locks, whether it lists them or not.
+    ui.click(u"lock:order:*"_s);
+    QCOMPARE(ui.releasedKeys().size(), 30);
+    const auto card = [&ui] { return visibleText(*ui.window.details()); };
+    QTRY_VERIFY2(card().contains(u"30 locks") && card().contains(u"lock:order:*") && card().contains(u"Holder")
+            && card().contains(u"TTL"),
+        qPrintable(card()));
     QTRY_VERIFY_WITH_TIMEOUT(ui.window.findChild<QWidget*>(u"normalButton"_s)->isVisible(), listPatience);
-
-    QTest::keyClick(ui.view, Qt::Key_Right);
-    QCOMPARE(ui.model->rowCount(), 15);
-    QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled());
     ui.keepPictures(u"list-groups"_s);
-    QTest::keyClick(ui.view, Qt::Key_Down);
-    QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:cart:1" });
+    QTest::keyClick(ui.view, Qt::Key_Left);
+    QCOMPARE(ui.model->rowCount(), rows - 4);
+    QCOMPARE(ui.releasedKeys().size(), 30);
+    QTest::keyClick(ui.view, Qt::Key_Right);
 
-    // A group without a held lock has no row.
-    for (const char* key : { "lock:cart:1", "lock:cart:2", "lock:cart:3" })
-        ui.fake->remove(key);
-    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), 11, listPatience);
+    // With only some of its rows, it stands for no others.
+    QTest::keyClick(ui.view, Qt::Key_Down, Qt::ShiftModifier);
+    QCOMPARE(ui.releasedKeys().size(), 1);
+    for (int i = 0; i < 3; ++i)
+        QTest::keyClick(ui.view, Qt::Key_Down);
+    QCOMPARE(ui.releasedKeys().size(), 27);
+    QTest::keyClick(ui.view, Qt::Key_Return);
+    QCOMPARE(ui.model->rowCount(), rows + 26);
+    QCOMPARE(ui.releasedKeys().size(), 1);
+
+    ui.click(u"lock:order:*"_s);
+    ui.action(ActionId::ShowHolder)->trigger();
+    QCOMPARE(ui.window.filterBar()->text(), u"holder==process/render-3:4121"_s);
+    QCOMPARE(ui.model->rowCount(), 30);
+    ui.window.filterBar()->setText({});
+
     ui.click(u"lock:tax:*"_s);
     QTest::keyClick(ui.view, Qt::Key_Return);
     QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
     QVERIFY(allText(ui.window).contains(u"lock:tax:*"));
+}
+
+void LockListTest::aSearchOrASelectionListsFoldedLocks()
+{
+    const NineGroupsWindow ui;
+    QVERIFY(ui.settle());
+    ui.window.filterBar()->setText(u"mutex:shard:3"_s);
+    QCOMPARE(ui.model->liveRowCount(), 11);
+    for (int row = 0; row < 11; ++row)
+        QVERIFY(ui.model->recordAt(row));
+    ui.window.filterBar()->setText({});
+    QCOMPARE(ui.model->rowCount(), 17);
+
+    // This is what Show does.
+    QList<SharedLock> folded;
+    for (int i = 0; i < 42 && folded.size() < 5; ++i) {
+        if (const LockRecord* lock = ui.fake->lock("mutex:shard:" + QByteArray::number(i));
+            ui.model->rowOf(lock->id) < 0)
+            folded += SharedLock(*lock);
+    }
+    ui.view->selectHolds(folded);
+    QCOMPARE(ui.view->selectedLocks().size(), 5);
+    QCOMPARE(ui.model->rowCount(), 17 + 5);
+    QVERIFY(listRowOf(*ui.model, u"34 more"_s) >= 0);
+}
+
+void LockListTest::theViewsTakeTurnsAndEarlierSettingsOpen()
+{
+    ShellFixture fixture;
+    const auto reopened = [&fixture](const QByteArray& panels) {
+        fixture.settings.setValue(Setting::Panels, panels);
+        fixture.start();
+        return fixture.openFake(u"orders%1"_s.arg(qHash(panels) % 100'000));
+    };
+    QCOMPARE(reopened(R"({"monitor":true,"groupBy":"holder"})")->model()->grouping(), ListGrouping::Holder);
+    QCOMPARE(reopened(R"({"monitor":false,"activity":{"percent":40}})")->model()->grouping(), ListGrouping::LockGroup);
+
+    const DeploymentTab* tab = reopened("{}");
+    for (const auto& [grouping, button] :
+        { std::pair(ListGrouping::LockGroup, "groupsView"), std::pair(ListGrouping::Holder, "holdersView"),
+            std::pair(ListGrouping::None, "allView"), std::pair(ListGrouping::LockGroup, "groupsView") }) {
+        QCOMPARE(tab->model()->grouping(), grouping);
+        QVERIFY(tab->findChild<QAbstractButton*>(QString::fromLatin1(button))->isChecked());
+        QVERIFY(!fixture.visible("activityPane"));
+        fixture.action(ActionId::ShowMonitor)->trigger();
+    }
+}
+
+void LockListTest::holdersAreTheRowsOfTheReleaseDialog()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    groupList(ui.window, ListGrouping::Holder);
+    QCOMPARE(ui.model->headerData(int(LockColumn::Owner), Qt::Horizontal).toString(), u"Evidence"_s);
+    QStringList listed;
+    for (int row = 0; row < ui.model->rowCount(); ++row) {
+        QVERIFY(ui.model->rows().groupAt(row) && !ui.cell(row, LockColumn::Owner).isEmpty());
+        listed += u"%1 %2"_s.arg(ui.cell(row, LockColumn::State)).arg(ui.model->rows().groupAt(row)->held);
+    }
+
+    QList<ReleaseCandidate> candidates;
+    ui.view->selectAll();
+    for (const QList<LockRecord> locks = ui.view->selectedLocks(); const LockRecord& lock : locks)
+        candidates.emplace_back().seen = lock;
+    QStringList previewed;
+    for (const BatchHolders holders(candidates); const HolderGroup& group : holders.groups())
+        previewed += u"%1 %2"_s.arg(livenessWord(group.state)).arg(group.locks.size());
+    listed.sort();
+    previewed.sort();
+    QCOMPARE(listed, previewed);
+
+    const int rows = ui.model->rowCount();
+    ui.click(u"render-3:4121"_s);
+    QTest::keyClick(ui.view, Qt::Key_Right);
+    QCOMPARE(ui.model->rowCount(), rows + 30);
+    QTest::keyClick(ui.view, Qt::Key_Return);
+    QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
 }
 
 void LockListTest::aProcessIsOneHolder()
@@ -407,14 +572,15 @@ void LockListTest::aProcessIsOneHolder()
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
     groupList(ui.window, ListGrouping::Holder);
-    QCOMPARE(ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State), u"30 held"_s);
+    const auto spoken
+        = [&ui] { return ui.model->index(ui.rowOf(u"render-3:4121"_s), 0).data(Qt::AccessibleTextRole).toString(); };
+    QVERIFY2(spoken().contains(u"30 locks"), qPrintable(spoken()));
     ui.click(u"render-3:4121"_s);
     ui.keepPictures(u"list-holders"_s);
 
     // A lock that joins the group later was not selected.
     ui.fake->put("lock:order:40", "render-3:4121:0badcafe", 1h);
-    QTRY_VERIFY_WITH_TIMEOUT(
-        ui.cell(ui.rowOf(u"render-3:4121"_s), LockColumn::State).startsWith(u"31 held"), listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(spoken().contains(u"31 locks"), listPatience);
     const QByteArrayList keys = ui.releasedKeys();
     QVERIFY(keys.size() == 30 && !keys.contains("lock:order:40"));
 

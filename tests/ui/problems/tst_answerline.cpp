@@ -221,7 +221,7 @@ private Q_SLOTS:
     void lowMemoryAndEvictionsAreSaid();
     void noSuccessReplacesAnUnreadWarning();
     void theSearchFieldHasTheGroupingAndTheViews();
-    void activityFitsItsRowsAndNames();
+    void activityFitsItsNames();
 };
 
 void AnswerLineTest::otherDatabasesAreAnEntry()
@@ -600,22 +600,21 @@ void AnswerLineTest::theSearchFieldHasTheGroupingAndTheViews()
             ui.window.menus(), [submenu](const QMenu* main) { return main->actions().contains(submenu); }));
 }
 
-void AnswerLineTest::activityFitsItsRowsAndNames()
+void AnswerLineTest::activityFitsItsNames()
 {
     LiveWindow live(cliPath());
     live.host->shell.resize(1280, 720);
     QVERIFY(live.settle());
     const QByteArray key = "lock:shop.imports.tasks.synchronize_catalog_of_supplier";
-    const auto* pane = live.part<ActivityPane>();
+    live.action(ActionId::ShowHistory)->trigger();
+    const auto* view = live.part<GroupMetricsView>();
     const auto hasRow = [&] {
         live.hold(key, "7f9c2ba4e88f827d616045507605853e");
         live.cli.ask({ "DEL", key });
-        return pane->form() == ActivityPane::Form::BelowList;
+        return view->isVisible() && view->model()->rowCount() > 0;
     };
     QTRY_VERIFY_WITH_TIMEOUT(hasRow(), answerPatience);
 
-    const auto* view = live.part<GroupMetricsView>();
-    QTRY_COMPARE(view->viewport()->height(), view->rowHeight(0));
     QVERIFY(
         view->columnWidth(int(MetricColumn::Group)) > view->fontMetrics().horizontalAdvance(QString::fromLatin1(key)));
 }

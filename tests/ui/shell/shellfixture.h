@@ -15,6 +15,7 @@
 #include "tab/pagelist.h"
 #include "ui/memorysecretstore.h"
 #include "ui/settletab.h"
+#include "ui/tabinshell.h"
 
 #include <QAbstractButton>
 #include <QTemporaryDir>
@@ -46,7 +47,7 @@ struct ShellFixture {
         settings = Settings::inFile(settingsFile());
         shell = std::make_unique<ShellWindow>(
             DeploymentTab::Services { [this](const ConnectionChoice& choice) { return makeDeployment(choice); },
-                settings, book, secrets, { false, true, 0, auditFile(), true } });
+                withAllView(settings), book, secrets, { false, true, 0, auditFile(), true } });
         shell->resize(1280, 800);
         shell->show();
     }

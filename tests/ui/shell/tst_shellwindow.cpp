@@ -265,11 +265,13 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
     fixture.settings.setValue(Setting::WindowState, old.saveState(1));
     fixture.start();
     fixture.openFake(QStringLiteral("orders"));
-    QVERIFY(!fixture.action(ActionId::ShowMonitor)->isChecked() && !fixture.action(ActionId::ShowDetails)->isChecked());
+    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked());
+    QCOMPARE(fixture.shell->currentTab()->model()->grouping(), ListGrouping::LockGroup);
     fixture.action(ActionId::ShowMonitor)->trigger();
     fixture.start();
     fixture.openFake(QStringLiteral("billing"));
-    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked() && fixture.action(ActionId::ShowMonitor)->isChecked());
+    QVERIFY(!fixture.action(ActionId::ShowDetails)->isChecked());
+    QCOMPARE(fixture.shell->currentTab()->model()->grouping(), ListGrouping::Holder);
 }
 
 void ShellWindowTest::goToSearchesAllTabs()

@@ -242,7 +242,8 @@ void FrameTest::theToolbarIsOneRow()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "billing:lock") && ui.select("billing:lock"), framePatience);
 
     QList<QWidget*> parts { ui.window.filterBar() };
-    for (const auto* name : { "trendRate", "trendBlocked", "diagnoseTool", "acquireTool", "forceReleaseTool" })
+    for (const auto* name :
+        { "groupsView", "holdersView", "allView", "activityView", "diagnoseTool", "acquireTool", "forceReleaseTool" })
         parts += ui.window.findChild<QWidget*>(QString::fromLatin1(name));
     const auto middleOf = [&ui](const QWidget* part) { return part->mapTo(&ui.shell, part->rect().center()).y(); };
     for (const QWidget* part : std::as_const(parts)) {

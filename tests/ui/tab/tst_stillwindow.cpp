@@ -10,8 +10,6 @@
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "tab/lockspage.h"
-#include "trends/activitysplitter.h"
-#include "trends/groupmetricsview.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/renewedrelease.h"
@@ -20,6 +18,7 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QSplitter>
 #include <QToolButton>
 
 using namespace Qt::StringLiterals;
@@ -87,7 +86,6 @@ private:
         if (const bool hasCard = m_tab.details()->isVisible(); std::exchange(m_hasCard, hasCard) != hasCard) {
             m_widths.clear();
             m_dividers.clear();
-            m_places.removeIf([this](const auto& place) { return isInActivity(*place.key()); });
             forgetCard();
         }
 
@@ -99,21 +97,14 @@ private:
         for (const QList<QAbstractButton*> all = m_page.findChildren<QAbstractButton*>(); const auto* button : all)
             sampleButton(*button);
         sampleColumns(*m_tab.view(), int(LockColumn::Key));
-        sampleColumns(*m_page.findChild<GroupMetricsView*>(), -1);
         sampleDividers();
         sampleRows();
     }
 
-    [[nodiscard]] bool isInActivity(const QWidget& part) const
-    {
-        return m_page.findChild<ActivitySplitter*>()->isAncestorOf(&part);
-    }
-
     void sampleButton(const QAbstractButton& button)
     {
-        // The button that copies the token is a part of that row, and Activity's buttons follow the divider.
-        const bool followsOtherPart
-            = qobject_cast<const FactRows*>(button.parentWidget()) || (!m_followsDividers && isInActivity(button));
+        // The button that copies the token is a part of that row.
+        const bool followsOtherPart = qobject_cast<const FactRows*>(button.parentWidget()) != nullptr;
         if (!button.isVisible() || button.window() != m_tab.window() || followsOtherPart)
             return;
 
@@ -289,7 +280,7 @@ void StillWindowTest::traceDeadlock()
     m_log->setPointed(false);
     pointAway(*m_tab->view());
     QTRY_VERIFY_WITH_TIMEOUT(!m_tab->view()->isColumnHidden(int(LockColumn::Waiters)), stillPatience);
-    QTRY_VERIFY_WITH_TIMEOUT(hasTracedFor(8s) && m_fixture->visible("activityGroups"), stillPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(hasTracedFor(8s), stillPatience);
 }
 
 void StillWindowTest::showDeadlock()
@@ -297,12 +288,10 @@ void StillWindowTest::showDeadlock()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, ProblemKind::Deadlock), stillPatience);
     clickLine(problemRowOf(*m_tab, ProblemKind::Deadlock));
 
-    auto* activity = m_tab->findChild<ActivitySplitter*>();
     const auto* card = m_tab->details()->findChild<CardView*>();
     QTRY_VERIFY_WITH_TIMEOUT(!card->visibleRegion().isEmpty() && card->target().locks.size() == 2, stillPatience);
     m_log->whileUserDrags([&] {
-        dragDivider(*activity, { 0, -31 });
-        dragDivider(*qobject_cast<QSplitter*>(activity->parentWidget()), { -7, 0 });
+        dragDivider(*m_tab->findChild<LocksPage*>()->findChild<QSplitter*>(), { -7, 0 });
         card->findChild<QToolButton*>(u"evidenceFold"_s)->click();
     });
 

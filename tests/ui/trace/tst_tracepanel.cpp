@@ -480,7 +480,7 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
     QVERIFY(ui.open() && ui.select(key) && ui.trace(lock));
     QVERIFY(ui.fixture.waitUntilMonitored(false));
     QCOMPARE(ui.flow().request().scope.key, key);
-    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), holder, tracePatience);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), u"<i>billing</i> (127.0.0.1)", tracePatience);
     QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Waiters), u"1", tracePatience);
     QTRY_VERIFY_WITH_TIMEOUT(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)), tracePatience);
     keepTracePictures(ui.window, QStringLiteral("trace-window"), { { 1024, 640 }, { 1600, 900 } });
@@ -572,7 +572,7 @@ void TracePanelTest::keepsAHolderUntilItsHoldEnds()
     // The holder is silent during the second trace.
     ui.propose();
     QVERIFY(ui.consent() && ui.fixture.waitUntilMonitored() && ui.cancel());
-    QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(u"billing (" + lock.holder.address() + u')'));
+    QCOMPARE(ui.cell("lock:a", LockColumn::Owner), u"billing (127.0.0.1)");
     // Some libraries use the same token for every hold.
     ui.fixture.client.run({ "DEL", "lock:a" });
     // A notification that closely follows a read may be older than the read, so the watch confirms it with another.

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/lockrequest.h"
 #include "common/sessiontrace.h"
+#include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
 #include "support/buildpaths.h"
 #include "support/busyshop.h"
 #include "support/contendedlock.h"
 #include "tab/pastcontrol.h"
 #include "trends/activitychart.h"
 #include "trends/activitypane.h"
-#include "trends/activitysplitter.h"
 #include "trends/groupmetricsmodel.h"
 #include "trends/groupmetricsview.h"
 #include "ui/listrows.h"
@@ -18,9 +20,6 @@
 #include <QAccessible>
 #include <QComboBox>
 #include <QHeaderView>
-#include <QJsonObject>
-#include <QSignalSpy>
-#include <QStringListModel>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -56,24 +55,19 @@ struct PaneParts {
     {
         return view->visualRect(model->index(row, int(column)));
     }
-    [[nodiscard]] int percent() const { return qRound(100.0 * pane->height() / pane->parentWidget()->height()); }
 
     ActivityPane* pane;
     GroupMetricsView* view;
     GroupMetricsModel* model;
 };
 
-/// A pane below an empty list, after 100 seconds of a BusyShop.
+/// A pane after 100 seconds of a BusyShop.
 class PaneHost final : public QWidget {
 public:
     PaneHost()
     {
-        locks->setModel(&held);
-        locks->verticalHeader()->setMinimumSectionSize(22);
-        locks->verticalHeader()->setDefaultSectionSize(22);
         resize(1200, 600);
-        splitter->setParent(this);
-        splitter->resize(size());
+        ui.pane->resize(size());
         show();
         shop.work(100);
         refresh();
@@ -84,10 +78,8 @@ public:
         QCoreApplication::processEvents();
     }
 
-    QStringListModel held;
-    QTableView* locks = new QTableView;
-    ActivitySplitter* splitter = new ActivitySplitter(locks, *locks, new ActivityPane(nullptr));
-    PaneParts ui { *splitter };
+    ActivityPane* pane = new ActivityPane(this);
+    PaneParts ui { *this };
     BusyShop shop;
     QList<LockSubject> opened;
 
@@ -127,16 +119,14 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void chartsHaveBarsHatchingAndATimeAxis();
     void chartsHaveATextAlternative();
-    void thePaneTakesWhatAShortListLeaves();
     void newsComesFirstUnlessPointedAtOrSorted();
     void equalRowsAndAllColumnsStay();
-    void aDraggedDividerStaysWithoutRows();
     void rowsAreLinks();
-    void withoutActivityOrRoomOnlyTheHeaderShows();
-    void thePaneDoesNotOpenUnderThePointer();
-    void theSizeIsRemembered();
-    void theKeyboardReachesAGroupAndKeepsTheSelection();
-    void historyExpandsThePaneWhichFollowsTheSearch();
+    void aNarrowOrUnobservedPaneStaysReadable();
+    void theViewAndItsPeriodAreRemembered();
+    void theKeyboardDoesEveryJob();
+    void activityReplacesTheListAndFollowsTheSearch();
+    void aFreeGroupHasARowAChartAndACard();
     void pollingIsMarked();
     void thePaneSendsNoRequests();
     void aRealServerIsMeasuredTracedAndRecorded();
@@ -178,54 +168,6 @@ void ActivityPaneTest::chartsHaveATextAlternative()
     QVERIFY(spoken(MetricColumn::HoldChart).contains(u"lock:inventory took 320 ms instead of 20 ms from "));
     QVERIFY(spoken(MetricColumn::HoldChart).endsWith(u"Not observed for 20 s."));
     QVERIFY(table->cellAt(0, 0)->text(QAccessible::Description).contains(u"Longest hold: 320 ms"));
-}
-
-void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
-{
-    PaneHost host;
-    host.locks->setAttribute(Qt::WA_UnderMouse, false);
-    QCOMPARE(host.ui.pane->height(), host.ui.pane->fullHeight());
-
-    // From here on, its rows need more than the list leaves.
-    const auto heightAfter = [&host](int locks, int seconds) {
-        host.held.setStringList(QStringList(locks));
-        for (int passed = 0; passed < seconds; passed += 10) {
-            for (char name = 'g'; name <= 'z'; ++name)
-                host.shop.use(QByteArray("lock:job") + name, 1, 10);
-            host.shop.work(10);
-            host.refresh();
-        }
-        return host.ui.pane->height();
-    };
-    const auto listRoom = [&host] { return host.locks->viewport()->height() / host.locks->rowHeight(0); };
-    heightAfter(9, 30);
-    QCOMPARE(listRoom(), 9);
-    const int belowShortList = heightAfter(4, 10);
-    QCOMPARE(listRoom(), 4);
-
-    // Locks that come and go do not move the divider.
-    for (const int locks : { 8, 4, 7, 4 })
-        QCOMPARE(heightAfter(locks, 10), belowShortList);
-
-    host.ui.pane->setAttribute(Qt::WA_UnderMouse);
-    QCOMPARE(heightAfter(40, 20), belowShortList);
-    host.ui.pane->setAttribute(Qt::WA_UnderMouse, false);
-    const int belowLongList = heightAfter(40, 10);
-    QCOMPARE(host.ui.percent(), 32);
-    QCOMPARE(heightAfter(4, 10), belowShortList);
-    QVERIFY(host.splitter->choices().isEmpty());
-
-    // The split of the user wins, even if it equals the default.
-    host.splitter->setChoices({ { u"percent"_s, 32 } });
-    QCOMPARE(heightAfter(2, 10), belowLongList);
-    QCOMPARE(host.splitter->choices().value(u"percent").toInt(), 32);
-
-    // The window shrinks while the user points at a row of the pane.
-    host.ui.pane->setAttribute(Qt::WA_UnderMouse);
-    host.splitter->resize(host.width(), host.splitter->height() - 30);
-    QCOMPARE(heightAfter(2, 10), belowLongList);
-    Q_EMIT host.ui.pane->resizeRequested(1);
-    QVERIFY(host.ui.pane->height() > belowLongList);
 }
 
 void ActivityPaneTest::newsComesFirstUnlessPointedAtOrSorted()
@@ -288,32 +230,9 @@ void ActivityPaneTest::equalRowsAndAllColumnsStay()
     QCOMPARE(widths(), before);
 }
 
-void ActivityPaneTest::aDraggedDividerStaysWithoutRows()
-{
-    PaneHost host;
-    const auto growthAfterDrag = [&host](int pixels) {
-        const int before = host.ui.pane->height();
-        QSplitterHandle* handle = host.splitter->handle(1);
-        const QPoint grip = handle->rect().center();
-        QTest::mousePress(handle, Qt::LeftButton, {}, grip);
-        QTest::mouseMove(handle, grip - QPoint(0, pixels));
-        QTest::mouseRelease(handle, Qt::LeftButton, {}, grip);
-        return host.ui.pane->height() - before;
-    };
-    const int growth = growthAfterDrag(40);
-    QCOMPARE(growthAfterDrag(41), growth + 1); // it does not snap
-
-    const int dragged = host.ui.pane->height();
-    host.ui.pane->setTable({}, {});
-    QCoreApplication::processEvents();
-    QCOMPARE(host.ui.pane->height(), dragged);
-}
-
 void ActivityPaneTest::rowsAreLinks()
 {
     PaneHost host;
-    host.splitter->setChoices({ { u"percent"_s, 50 } }); // leaves room below the rows
-    host.refresh();
     const PaneParts& ui = host.ui;
     const ActivityChart chart(ui.model->table(), ui.cell(0, MetricColumn::HoldChart));
     QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, ui.cell(1, MetricColumn::Group).center());
@@ -329,123 +248,128 @@ void ActivityPaneTest::rowsAreLinks()
     QCOMPARE(host.opened.at(1).atMs, BusyShop::startMs + 50'000);
 }
 
-void ActivityPaneTest::withoutActivityOrRoomOnlyTheHeaderShows()
+void ActivityPaneTest::aNarrowOrUnobservedPaneStaysReadable()
 {
     PaneHost host;
     const PaneParts& ui = host.ui;
-    host.splitter->resize(560, 200);
-    QTRY_VERIFY(!ui.view->isVisible());
-    host.splitter->resize(560, 600);
-    QTRY_VERIFY(ui.view->isVisible() && ui.view->isColumnHidden(int(MetricColumn::RateChart)));
+    ui.pane->resize(560, 600);
+    QTRY_VERIFY(ui.view->isColumnHidden(int(MetricColumn::RateChart)));
     QCOMPARE(ui.view->horizontalHeader()->length(), ui.view->viewport()->width());
 
     host.shop.health = Health::Unreachable; // a group that has merely stopped would keep its row
     host.shop.tick(121);
     host.refresh();
-    QVERIFY(!ui.view->isVisible() && visibleText(host).contains(u"Not observed"));
-    QTRY_COMPARE(ui.pane->height(), ui.pane->headerHeight());
+    QVERIFY(ui.model->rowCount() == 0 && visibleText(host).contains(u"Not observed"));
 }
 
-void ActivityPaneTest::thePaneDoesNotOpenUnderThePointer()
-{
-    PaneHost host;
-    host.splitter->move(host.mapFromGlobal(QCursor::pos()) - QPoint(100, 500));
-    const auto opensWith = [&host](int locks, bool isPointedAt) {
-        host.held.setStringList(QStringList(locks));
-        host.ui.pane->setTable({}, {});
-        host.splitter->widget(0)->setAttribute(Qt::WA_UnderMouse, isPointedAt);
-        host.ui.pane->setTable(host.shop.table(), {});
-        return !host.ui.view->isHidden();
-    };
-
-    QVERIFY(opensWith(2, true)); // the pointer is below the last row
-    QVERIFY(!opensWith(40, true));
-    QVERIFY(opensWith(40, false));
-}
-
-void ActivityPaneTest::theSizeIsRemembered()
+void ActivityPaneTest::theViewAndItsPeriodAreRemembered()
 {
     ShellFixture fixture;
-    QVERIFY(openActiveTab(fixture, u"first"_s));
-    PaneParts ui(*fixture.shell->currentTab());
-    QTRY_COMPARE(ui.pane->height(), ui.pane->fullHeight());
-    const int automatic = ui.percent();
-
-    QSplitterHandle* handle = fixture.shell->currentTab()->findChild<ActivitySplitter*>()->handle(1);
-    QTest::mousePress(handle, Qt::LeftButton, {}, { 5, 1 });
-    QTest::mouseMove(handle, { 5, -80 });
-    QTest::mouseRelease(handle, Qt::LeftButton, {}, { 5, 1 });
-    const int dragged = ui.percent();
-    QVERIFY(dragged > automatic + 8);
-
-    QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
-    ui.pane->focusRows();
-    QTest::keyClick(ui.view, Qt::Key_Up, Qt::AltModifier | Qt::ShiftModifier);
-    QTRY_COMPARE(ui.percent(), dragged + 5);
-    ui.pane->setPeriod(ActivityPeriod::QuarterHour);
-    QTest::keyClick(fixture.visible("activityFold"), Qt::Key_Space);
-    QTRY_COMPARE(ui.pane->height(), ui.pane->headerHeight());
+    const DeploymentTab* tab = fixture.openFake(u"first"_s);
+    QVERIFY(fixture.click("activityView"));
+    PaneParts(*tab).pane->setPeriod(ActivityPeriod::QuarterHour);
 
     fixture.start();
-    QVERIFY(openActiveTab(fixture, u"second"_s));
-    ui = PaneParts(*fixture.shell->currentTab());
-    QVERIFY(!ui.view->isVisible() && ui.pane->period() == ActivityPeriod::QuarterHour);
-    QVERIFY(fixture.click("activityFold"));
-    QTRY_COMPARE(ui.percent(), dragged + 5);
+    tab = fixture.openFake(u"second"_s);
+    const PaneParts ui(*tab);
+    QTRY_VERIFY(ui.view->isVisible() && !tab->view()->isVisible());
+    QCOMPARE(ui.pane->period(), ActivityPeriod::QuarterHour);
 }
 
-void ActivityPaneTest::theKeyboardReachesAGroupAndKeepsTheSelection()
+void ActivityPaneTest::theKeyboardDoesEveryJob()
 {
     const ShellFixture fixture;
     const DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
     QVERIFY(tab && QTest::qWaitForWindowActive(fixture.shell.get()));
     QVERIFY(ShellFixture::settle(tab));
-    tab->view()->selectLock(static_cast<FakeDeployment*>(tab->deployment())->lock("lock:shelf")->id);
-    QTRY_VERIFY(tab->view()->selectionModel()->hasSelection());
-    const LockId selected = tab->view()->currentLock();
-    const auto press = [&fixture](Qt::Key key) { QTest::keyClick(fixture.shell->focusWidget(), key); };
+    const PaneParts ui(*tab);
+    const auto pressOnShelf = [&](Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
+        fixture.action(ActionId::ShowHistory)->trigger();
+        const auto row = int(ui.names().split(u' ').indexOf(u"lock:shelf"_s));
+        ui.view->setCurrentIndex(ui.model->index(row, int(MetricColumn::Note)));
+        QTest::keyClick(ui.view, key, modifiers);
+    };
 
-    tab->view()->setFocus();
-    for (const char* name : { "activityFold", "activityPeriod", "activityExpand", "activityGroups" }) {
-        press(Qt::Key_Tab);
-        QCOMPARE(fixture.shell->focusWidget()->objectName(), QLatin1StringView(name));
-    }
-    press(Qt::Key_Right);
-    press(Qt::Key_Space);
-    QCOMPARE(PaneParts(*tab).view->horizontalHeader()->sortIndicatorSection(), int(MetricColumn::Note));
+    pressOnShelf(Qt::Key_A, Qt::ControlModifier);
+    QVERIFY(tab->view()->isVisible());
+    QCOMPARE(tab->view()->selectedLocks().size(), tab->model()->totalCount());
 
-    const QSignalSpy releases(fixture.action(ActionId::ForceRelease), &QAction::triggered);
-    press(Qt::Key_Delete);
-    QVERIFY(releases.isEmpty());
-    press(Qt::Key_Return);
+    pressOnShelf(Qt::Key_H, Qt::ControlModifier);
+    QCOMPARE(tab->filterBar()->text(), u"holder==process/web-1:201"_s);
+    tab->filterBar()->setText({});
+
+    pressOnShelf(Qt::Key_Return);
     QTRY_COMPARE(tab->pages().current(), ActionId::ShowHistory);
-    QVERIFY(tab->view()->currentLock() == selected);
     QCOMPARE(tab->findChild<QComboBox*>(u"storyPeriod"_s)->currentText(), u"Last 2 minutes"_s);
+
+    pressOnShelf(Qt::Key_Space);
+    QCOMPARE(ui.view->horizontalHeader()->sortIndicatorSection(), int(MetricColumn::Note));
+    QTest::keyClick(ui.view, Qt::Key_Escape);
+
+    pressOnShelf(Qt::Key_Delete);
+    ForceReleaseDialog* dialog = tab->forceRelease()->dialog();
+    QVERIFY(dialog && dialog->review().count() == 1 && dialog->review().at(0).seen.key == "lock:shelf");
+    dialog->reject();
 }
 
-void ActivityPaneTest::historyExpandsThePaneWhichFollowsTheSearch()
+void ActivityPaneTest::activityReplacesTheListAndFollowsTheSearch()
 {
     const ShellFixture fixture;
     DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
     QVERIFY(tab);
     const PaneParts ui(*tab);
+    QVERIFY(!ui.pane->isVisible());
     fixture.action(ActionId::ShowHistory)->trigger();
-    QTRY_VERIFY(ui.view->isVisible() && !tab->view()->isVisible() && ui.percent() == 100);
+    QTRY_VERIFY(ui.view->isVisible() && !tab->view()->isVisible());
 
+    // A search lists the locks themselves, and still narrows Activity.
     tab->filterBar()->setText(u"basket"_s);
+    QVERIFY(tab->view()->isVisible() && !ui.pane->isVisible());
+    QVERIFY(fixture.click("activityView"));
     QCOMPARE(ui.names(), u"lock:basket:*"_s);
     tab->filterBar()->setText({});
     QTest::keyClick(ui.view, Qt::Key_Escape);
-    QTRY_VERIFY(tab->view()->isVisible() && ui.pane->height() == ui.pane->fullHeight());
+    QTRY_VERIFY(tab->view()->isVisible() && !ui.pane->isVisible());
 
     // No command may act on a selection that the pane hides.
     const LockId shelf = static_cast<FakeDeployment*>(tab->deployment())->lock("lock:shelf")->id;
     tab->showLock(shelf);
     QTRY_VERIFY(fixture.action(ActionId::ForceRelease)->isEnabled());
-    QVERIFY(fixture.click("activityExpand"));
+    QVERIFY(fixture.click("activityView"));
     QTRY_VERIFY(!tab->view()->isVisible() && !fixture.action(ActionId::ForceRelease)->isEnabled());
     tab->showLock(shelf);
     QTRY_VERIFY(tab->view()->isVisible());
+}
+
+void ActivityPaneTest::aFreeGroupHasARowAChartAndACard()
+{
+    const ShellFixture fixture;
+    const DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
+    QVERIFY(tab);
+    // The list has the last two minutes, whatever Activity shows.
+    PaneParts(*tab).pane->setPeriod(ActivityPeriod::Day);
+    groupList(*tab, ListGrouping::LockGroup);
+    LockTableView* view = tab->view();
+    const auto row = [tab] { return listRowOf(*tab->model(), u"lock:basket:*"_s); };
+    QTRY_VERIFY_WITH_TIMEOUT(row() >= 0 && fixture.visible("rateTitle"), panePatience);
+    QCOMPARE(tab->model()->index(row(), int(LockColumn::State)).data().toString(), u"free"_s);
+
+    view->scrollTo(tab->model()->index(row(), 0));
+    const int left = view->horizontalHeader()->length();
+    const QImage chart
+        = view->viewport()->grab({ left, view->rowViewportPosition(row()), 110, view->rowHeight(row()) }).toImage();
+    bool hasBar = false;
+    for (int x = 0; x < chart.width(); ++x)
+        hasBar = hasBar || chart.pixel(x, chart.height() * 2 / 3) != chart.pixel(0, 1);
+    QVERIFY(hasBar);
+
+    QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, { left + 20, cellCenter(*view, row()).y() });
+    const auto card = [tab] { return visibleText(*tab->details()); };
+    QTRY_VERIFY2(card().contains(u"Rate") && card().contains(u"released lock:basket:2"), qPrintable(card()));
+    keepPicture(*fixture.shell, u"groups-free"_s);
+
+    QTest::keyClick(view, Qt::Key_Return);
+    QCOMPARE(tab->pages().current(), ActionId::ShowHistory);
 }
 
 void ActivityPaneTest::pollingIsMarked()
@@ -462,7 +386,7 @@ void ActivityPaneTest::thePaneSendsNoRequests()
 {
     const ShellFixture fixture;
     const DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
-    QVERIFY(tab && fixture.click("activityExpand"));
+    QVERIFY(tab && fixture.click("activityView"));
     const PaneParts ui(*tab);
     for (int period = 0; period < activityPeriodCount; ++period) {
         ui.pane->setPeriod(ActivityPeriod(period));

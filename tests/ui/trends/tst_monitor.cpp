@@ -87,7 +87,6 @@ private:
     {
         return m_tab->model()->index(listRowOf(*m_tab->model(), group), int(LockColumn::State)).data().toString();
     }
-    [[nodiscard]] QString figure(const char* name) const { return m_fixture->visible(name)->accessibleName(); }
     [[nodiscard]] ProblemLine* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
     [[nodiscard]] ProblemLine* standbyLead() const
     {
@@ -136,8 +135,10 @@ void MonitorTest::cleanupTestCase()
 void MonitorTest::groupsShowTheirActivity()
 {
     groupList(*m_tab, ListGrouping::LockGroup);
-    QTRY_VERIFY_WITH_TIMEOUT(figure("trendRate").endsWith(u"/s"), patience);
-    QCOMPARE(figure("trendBlocked"), u"Waiting: –"_s);
+    const auto spoken = [model = m_tab->model()] {
+        return model->index(listRowOf(*model, u"lock:order:*"_s), 0).data(Qt::AccessibleTextRole).toString();
+    };
+    QTRY_VERIFY2_WITH_TIMEOUT(spoken().endsWith(u"/s"), qPrintable(spoken()), patience);
     QTRY_COMPARE_WITH_TIMEOUT(status(u"lock:poller"_s), u"held"_s, patience); // a single lock is a plain row
 }
 
