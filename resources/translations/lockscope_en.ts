@@ -27,6 +27,13 @@
             <numerusform>%Ln alerts</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln problems</source>
+        <translation>
+            <numerusform>%Ln problem</numerusform>
+            <numerusform>%Ln problems</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertRulesDialog</name>
@@ -272,6 +279,27 @@
         <translation>
             <numerusform>%n other hold ended by a release or an eviction.</numerusform>
             <numerusform>%n other holds ended by a release or an eviction.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other hosts closed connections</source>
+        <translation>
+            <numerusform>%n other host closed connections</numerusform>
+            <numerusform>%n other hosts closed connections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts closed connections</source>
+        <translation>
+            <numerusform>%n host closed connections</numerusform>
+            <numerusform>%n hosts closed connections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n locks are no longer renewed, including %1.</source>
+        <translation>
+            <numerusform>At least %n lock is no longer renewed, including %1.</numerusform>
+            <numerusform>At least %n locks are no longer renewed, including %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -1099,6 +1127,13 @@
         <translation>
             <numerusform>%Ln holder</numerusform>
             <numerusform>%Ln holders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
         </translation>
     </message>
 </context>

@@ -1053,10 +1053,6 @@
         <translation>在新标签页中打开录制文件</translation>
     </message>
     <message>
-        <source>Try the &amp;demo</source>
-        <translation>试用演示(&amp;D)</translation>
-    </message>
-    <message>
         <source>Enable &amp;writes…</source>
         <translation>启用写入(&amp;W)…</translation>
     </message>
@@ -1107,10 +1103,6 @@
     <message>
         <source>Doct&amp;or</source>
         <translation>诊断(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Show current alerts, rules and silences</source>
-        <translation>显示当前告警、规则和静默</translation>
     </message>
     <message>
         <source>Next tab</source>
@@ -1249,14 +1241,6 @@
         <translation>查找命令、已保存的连接或视图</translation>
     </message>
     <message>
-        <source>G&amp;roup locks</source>
-        <translation>锁分组(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Group the list by lock group or by holder</source>
-        <translation>按锁组或持有者对列表分组</translation>
-    </message>
-    <message>
         <source>&amp;Discover key patterns…</source>
         <translation>发现键模式(&amp;D)…</translation>
     </message>
@@ -1311,6 +1295,38 @@
     <message>
         <source>Trace the selected lock to find its holders, waiters and problems</source>
         <translation>追踪所选的锁，以找出其持有者、等待者和问题</translation>
+    </message>
+    <message>
+        <source>Try the san&amp;dbox</source>
+        <translation>试用沙箱(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Next g&amp;rouping</source>
+        <translation>下一种分组方式(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Step through the views Groups, Holders and All</source>
+        <translation>依次切换“分组”“持有者”和“全部”视图</translation>
+    </message>
+    <message>
+        <source>Show the current alerts</source>
+        <translation>显示当前告警</translation>
+    </message>
+    <message>
+        <source>Alert &amp;rules…</source>
+        <translation>告警规则(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Edit and preview the alert rules</source>
+        <translation>编辑和预览告警规则</translation>
+    </message>
+    <message>
+        <source>&amp;Silences…</source>
+        <translation>静默列表(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Silence alerts, or end a silence</source>
+        <translation>静默告警，或结束静默</translation>
     </message>
 </context>
 <context>
@@ -1367,18 +1383,6 @@
 <context>
     <name>lockscope::ActivityPane</name>
     <message>
-        <source>Increase height</source>
-        <translation>增加高度</translation>
-    </message>
-    <message>
-        <source>Decrease height</source>
-        <translation>减小高度</translation>
-    </message>
-    <message>
-        <source>Activity</source>
-        <translation>活动</translation>
-    </message>
-    <message>
         <source>Activity period</source>
         <translation>活动时段</translation>
     </message>
@@ -1421,22 +1425,6 @@
     <message>
         <source>Incomplete: some holds may have been missed.</source>
         <translation>不完整：可能遗漏了部分持有。</translation>
-    </message>
-    <message>
-        <source>Hide the activity</source>
-        <translation>隐藏活动</translation>
-    </message>
-    <message>
-        <source>Show the activity</source>
-        <translation>显示活动</translation>
-    </message>
-    <message>
-        <source>Show list</source>
-        <translation>显示列表</translation>
-    </message>
-    <message>
-        <source>Expand</source>
-        <translation>展开</translation>
     </message>
 </context>
 <context>
@@ -1964,14 +1952,6 @@
         <translation>没有正在触发的告警</translation>
     </message>
     <message>
-        <source>S&amp;ilences…</source>
-        <translation>静默列表(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Rules…</source>
-        <translation>规则(&amp;R)…</translation>
-    </message>
-    <message>
         <source>Desktop notifications are unavailable because this build has no D-Bus support.</source>
         <translation>此版本在构建时未包含 D-Bus 支持，因此桌面通知不可用。</translation>
     </message>
@@ -1982,6 +1962,12 @@
     <message>
         <source>Show the possibly stuck locks</source>
         <translation>显示可能卡住的锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln problems</source>
+        <translation>
+            <numerusform>%Ln 个问题</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2869,12 +2855,27 @@
         <translation>淘汰</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>更多</translation>
+        <source>No problems seen</source>
+        <translation>未见问题</translation>
     </message>
     <message>
-        <source>The Incidents page lists all current findings, and the past ones.</source>
-        <translation>“事件”页列出了所有当前和过去的发现。</translation>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Show all findings on the Incidents page</source>
+        <translation>在“事故”页面显示所有发现</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::AnswerNotes</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -3069,10 +3070,6 @@
     <message>
         <source>Run diagnose again for the remaining locks.</source>
         <translation>再次运行 diagnose 以处理其余的锁。</translation>
-    </message>
-    <message>
-        <source>No action is needed if the waiters are standby processes.</source>
-        <translation>如果等待者是备用进程，则无需处理。</translation>
     </message>
     <message numerus="yes">
         <source>%n locks like %1</source>
@@ -3378,10 +3375,6 @@
         <translation>如果持有者请求的 TTL 与其他客户端相同（%1），则该锁最近一次获取或续期大约在 %2前。这是估计值。</translation>
     </message>
     <message>
-        <source>No action is needed if one skipped attempt is expected during this work.</source>
-        <translation>如果这项工作期间跳过一次获取属于预期行为，则无需处理。</translation>
-    </message>
-    <message>
         <source>Clients are writing to a replica. Point them to the master.</source>
         <translation>客户端正在向副本写入。请让它们连接主节点。</translation>
     </message>
@@ -3601,20 +3594,8 @@
         <translation>%1 个被拒绝，不确定是否在等待：%2</translation>
     </message>
     <message>
-        <source>Clients keep trying, but the key has not changed for at least %1.</source>
-        <translation>客户端一直在尝试，但该键已至少 %1没有变化。</translation>
-    </message>
-    <message>
-        <source>Clients keep trying, but the key has not changed for at least %1, and has no TTL.</source>
-        <translation>客户端一直在尝试，但该键已至少 %1没有变化，且没有 TTL。</translation>
-    </message>
-    <message>
         <source>Longest wait: at least %1.</source>
         <translation>最长等待：至少 %1。</translation>
-    </message>
-    <message>
-        <source>Similar keys are rarely or never released. No action is needed if these keys are meant to expire.</source>
-        <translation>类似的键很少或从不被释放。如果这些键本来就应自行过期，则无需处理。</translation>
     </message>
     <message>
         <source>clients wait for a permit, and no holder returns one</source>
@@ -3977,14 +3958,6 @@
         <translation>如何判定</translation>
     </message>
     <message>
-        <source>The job may not have been due, or it may be waiting inside its own process. If you expected a lock, observe for longer with --duration, and check the database number.</source>
-        <translation>任务可能尚未到执行时间，也可能正在其进程内部等待。如果预期应有锁，请用 --duration 延长观察时间，并检查数据库编号。</translation>
-    </message>
-    <message>
-        <source>The lock may also be unrecognized, if neither its name nor its value suggests a lock. To name it, use diagnose --key KEY, or run families --mark KEY lock.</source>
-        <translation>如果键名和值都不像锁，该锁也可能未被识别。要指定该锁，请使用 diagnose --key KEY，或运行 families --mark KEY lock。</translation>
-    </message>
-    <message>
         <source>Search</source>
         <translation>搜索</translation>
     </message>
@@ -4308,10 +4281,6 @@
         <translation>请检查应用程序是否在使用信号量之前设置了许可。</translation>
     </message>
     <message>
-        <source>The job may not have been due, or it may be waiting inside its own process. If you expected a lock, observe for longer with --duration, and check the server address.</source>
-        <translation>任务可能尚未到执行时间，也可能正在其自身进程内等待。如果预期应有锁，请用 --duration 延长观察时间，并检查服务器地址。</translation>
-    </message>
-    <message>
         <source>An earlier trace saw %1 set a TTL of %2. The work took at least %3.</source>
         <translation>之前的一次追踪观察到 %1 将 TTL 设置为 %2。工作至少耗时 %3。</translation>
     </message>
@@ -4458,10 +4427,6 @@
     <message>
         <source>no holder</source>
         <translation>无持有者</translation>
-    </message>
-    <message>
-        <source>no TTL; too recent to judge</source>
-        <translation>无 TTL；持有时间太短，尚无法判断</translation>
     </message>
     <message>
         <source>The hold has ended, so it needs no release. Check whether its holder was still working.</source>
@@ -4804,10 +4769,6 @@
         <source>Suggested commands omit the password command, so add it with --password-command.</source>
         <translation>建议的命令不含密码命令，请用 --password-command 添加。</translation>
     </message>
-    <message>
-        <source>Possible lock, too recent to judge: %1</source>
-        <translation>疑似锁，时间太短，无法判断：%1</translation>
-    </message>
     <message numerus="yes">
         <source>The server evicted %n keys during the diagnosis.</source>
         <translation>
@@ -4827,16 +4788,177 @@
         </translation>
     </message>
     <message>
-        <source>%1 has no TTL, but is too recent to judge.</source>
-        <translation>%1 没有 TTL，但时间太短，尚无法判断。</translation>
-    </message>
-    <message>
-        <source>Locks like %1 have no TTL, but are too recent to judge.</source>
-        <translation>类似 %1 的锁没有 TTL，但时间太短，尚无法判断。</translation>
-    </message>
-    <message>
         <source>Earlier problems are listed below.</source>
         <translation>较早的问题列在下方。</translation>
+    </message>
+    <message>
+        <source>The holder is silent: by the TTL, its renewals stopped about %1 ago. It may still be working.</source>
+        <translation>持有者无活动：根据 TTL，续期约在 %1前停止。它可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>%1 disconnected at about %2</source>
+        <translation>%1 约在 %2 断开连接</translation>
+    </message>
+    <message>
+        <source>%1 closed a connection at about %2</source>
+        <translation>%1 约在 %2 关闭了一个连接</translation>
+    </message>
+    <message>
+        <source>No long-lived connection closed around the last renewal.</source>
+        <translation>最后一次续期前后没有长连接关闭。</translation>
+    </message>
+    <message>
+        <source>No long-lived connection closed after the hold began.</source>
+        <translation>持有开始后没有长连接关闭。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other hosts closed connections</source>
+        <translation>
+            <numerusform>另有 %n 台主机关闭了连接</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts closed connections</source>
+        <translation>
+            <numerusform>%n 台主机关闭了连接</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>hosts that closed connections</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1, around the last renewal.</source>
+        <translation>最后一次续期前后，%1。</translation>
+    </message>
+    <message>
+        <source>%1, after the hold began.</source>
+        <translation>持有开始后，%1。</translation>
+    </message>
+    <message>
+        <source>by the TTL, renewals have stopped</source>
+        <translation>根据 TTL，续期已停止</translation>
+    </message>
+    <message>
+        <source>The holder is active.</source>
+        <translation>持有者处于活动状态。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running.</source>
+        <translation>请检查持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>While it works, a skipped attempt may be normal.</source>
+        <translation>在它工作期间，跳过一次获取可能是正常的。</translation>
+    </message>
+    <message>
+        <source>While it works, the waiters may be standby processes.</source>
+        <translation>在它工作期间，等待者可能是备用进程。</translation>
+    </message>
+    <message>
+        <source>Similar keys are rarely or never released. Unless they are meant to expire, check whether the holder is still running.</source>
+        <translation>类似的键很少或从不被释放。除非它们本来就应自行过期，否则请检查持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>Clients keep trying, but no release was seen for at least %1.</source>
+        <translation>客户端一直在尝试，但已至少 %1未见释放。</translation>
+    </message>
+    <message>
+        <source>Clients keep trying, but no release was seen for at least %1, and the key has no TTL.</source>
+        <translation>客户端一直在尝试，但已至少 %1未见释放，且该键没有 TTL。</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n locks are no longer renewed, including %1.</source>
+        <translation>
+            <numerusform>至少 %n 个锁已不再续期，包括 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>By its TTL, the lock was last renewed at about %1. Similar locks are renewed every %2.</source>
+        <translation>根据 TTL，该锁最后一次续期约在 %1。类似的锁每 %2 续期一次。</translation>
+    </message>
+    <message>
+        <source>The holder may be paused, or may use a shorter TTL than similar locks.</source>
+        <translation>持有者可能已暂停，或使用了比类似的锁更短的 TTL。</translation>
+    </message>
+    <message>
+        <source>The renewals are on time, and other clients keep trying or reading.</source>
+        <translation>续期按时进行，其他客户端在不断尝试获取或读取。</translation>
+    </message>
+    <message>
+        <source>Those clients may be standbys or dashboards.</source>
+        <translation>这些客户端可能是备用实例或仪表板。</translation>
+    </message>
+    <message>
+        <source>If they are standbys, declare the role leader. Otherwise, check the holder&apos;s progress.</source>
+        <translation>如果是备用实例，请声明 leader 角色。否则请检查持有者的进度。</translation>
+    </message>
+    <message>
+        <source>No problem was proven.</source>
+        <translation>未证实任何问题。</translation>
+    </message>
+    <message>
+        <source>No problem was proven, but clients had to wait.</source>
+        <translation>未证实存在问题，但有客户端不得不等待。</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <comment>a command</comment>
+        <translation>%1 被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 without an effect</source>
+        <translation>%1 未产生效果</translation>
+    </message>
+    <message>
+        <source>the oldest member is %1 old</source>
+        <translation>最早的成员已存在 %1</translation>
+    </message>
+    <message>
+        <source>idle for at least %1</source>
+        <translation>已空闲至少 %1</translation>
+    </message>
+    <message>
+        <source>unchanged for at least %1</source>
+        <translation>至少 %1 未变化</translation>
+    </message>
+    <message>
+        <source>Clients keep asking for these keys, whose value or oldest member did not change:</source>
+        <translation>客户端反复请求以下键，而其值或最早的成员没有变化：</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>%1 后过期</translation>
+    </message>
+    <message>
+        <source>%1: %2, %3, from %4; %5; %6</source>
+        <extracomment>A key, a command, its rate, its clients, the key&apos;s TTL and its age.</extracomment>
+        <translation>%1：%2，%3，来自 %4；%5；%6</translation>
+    </message>
+    <message>
+        <source>no TTL; not observed long enough for a verdict</source>
+        <translation>无 TTL；观察时间不足，尚无结论</translation>
+    </message>
+    <message>
+        <source>Possible lock, not observed long enough for a verdict: %1</source>
+        <translation>疑似锁，观察时间不足，尚无结论：%1</translation>
+    </message>
+    <message>
+        <source>If you expected a lock, use a longer --duration, or name it with --key.</source>
+        <translation>如果预期应有锁，请使用更长的 --duration，或用 --key 指定该锁。</translation>
+    </message>
+    <message>
+        <source>%1 has no TTL, but was not observed long enough for a verdict.</source>
+        <translation>%1 没有 TTL，但观察时间不足，尚无结论。</translation>
+    </message>
+    <message>
+        <source>Locks like %1 have no TTL, but were not observed long enough for a verdict.</source>
+        <translation>%1 等锁没有 TTL，但观察时间不足，尚无结论。</translation>
     </message>
 </context>
 <context>
@@ -6141,6 +6263,58 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>probably at least 1</source>
         <translation>可能至少 1 个</translation>
+    </message>
+    <message>
+        <source>usually every %1 for similar locks</source>
+        <translation>类似的锁通常每 %1 一次</translation>
+    </message>
+    <message>
+        <source>Not in database %1</source>
+        <translation>不在数据库 %1 中</translation>
+    </message>
+    <message>
+        <source>the key exists in database %1</source>
+        <translation>该键存在于数据库 %1 中</translation>
+    </message>
+    <message>
+        <source>Not held</source>
+        <translation>未持有</translation>
+    </message>
+    <message>
+        <source>these facts describe %1 of the locks</source>
+        <translation>这些信息描述其中 %1 个锁</translation>
+    </message>
+    <message>
+        <source>Usually</source>
+        <translation>通常</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>Endings</source>
+        <translation>结束方式</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>by the TTL, stopped renewing about %1 ago</source>
+        <translation>根据 TTL，约 %1前停止续期</translation>
+    </message>
+    <message>
+        <source>about %1 or longer</source>
+        <translation>约 %1或更久</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%1（涉及 %2）</translation>
+    </message>
+    <message>
+        <source>Restart one client, or run:</source>
+        <translation>请重启其中一个客户端，或运行：</translation>
     </message>
 </context>
 <context>
@@ -9208,10 +9382,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>按显示的持有时长判断筛选中的时长条件，即使该时长未经证实</translation>
     </message>
     <message>
-        <source>release only if the lock is still held with this token. Specify one token for all keys, or one per key</source>
-        <translation>仅当锁的令牌仍为此值时才释放；可只指定一次（用于所有键），也可为每个键各指定一次</translation>
-    </message>
-    <message>
         <source>process at most N locks per second (Ctrl+C stops after the current lock)</source>
         <translation>速率限制：每秒最多处理 N 个锁；按 Ctrl+C 可在处理完当前锁后停止</translation>
     </message>
@@ -9378,10 +9548,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>--incidents cannot be used with --stats, --holder or --out</source>
         <translation>--incidents 不能与 --stats、--holder 或 --out 同时使用</translation>
-    </message>
-    <message>
-        <source>no matching incidents were recorded. Exports and recordings from version 0.3.0 or earlier contain none</source>
-        <translation>没有记录到匹配的故障。导出文件以及 0.3.0 及更早版本的记录不包含故障</translation>
     </message>
     <message>
         <source>label the hold times of the N busiest lock groups; the metrics then contain key names</source>
@@ -9761,10 +9927,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The sandbox is running. Ctrl+C stops it and deletes its data. In another terminal, run:</source>
         <translation>沙箱正在运行。按 Ctrl+C 可停止并删除其数据。请在另一个终端中运行：</translation>
-    </message>
-    <message>
-        <source>keep a demo server running to practice on</source>
-        <translation>保持演示服务器运行，以供练习</translation>
     </message>
     <message>
         <source>--family %1 requires a single --uri, because multiple masters are treated as a Redlock</source>
@@ -10577,6 +10739,66 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>allow --enable-notifications to change the configuration of a production server</source>
         <translation>允许 --enable-notifications 更改生产服务器的配置</translation>
+    </message>
+    <message>
+        <source>release only if the lock is still held with this token. Specify one token for all keys, or one per key or member</source>
+        <translation>仅当锁仍由此令牌持有时才释放。可为所有键指定一个令牌，或为每个键或成员各指定一个</translation>
+    </message>
+    <message>
+        <source>%1, only in database %2</source>
+        <translation>%1，仅限数据库 %2</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>no matching incidents were recorded. Exports contain none</source>
+        <translation>没有记录到匹配的故障。导出文件不包含故障</translation>
+    </message>
+    <message>
+        <source>keep a sandbox running to practice on</source>
+        <translation>保持沙箱运行，以供练习</translation>
+    </message>
+    <message>
+        <source>Acquired %1 until %2 (%3), with fence %4. To release it earlier:</source>
+        <translation>已获取 %1，有效期至 %2（%3），防护令牌为 %4。如需提前释放：</translation>
+    </message>
+    <message>
+        <source>Acquired %1 until %2 (%3). To release it earlier:</source>
+        <translation>已获取 %1，有效期至 %2（%3）。如需提前释放：</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>Members to remove: %1 of %2.</source>
+        <translation>要移除的成员：%1 个（共 %2 个）。</translation>
+    </message>
+    <message>
+        <source>%1 (seen %2 ago)</source>
+        <translation>%1（%2前观察到）</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>age</source>
+        <translation>持有时长</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -11394,8 +11616,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>密码已保存；在此输入可替换</translation>
     </message>
     <message>
-        <source>Lockscope demo</source>
-        <translation>Lockscope 演示</translation>
+        <source>Sandbox</source>
+        <translation>沙箱</translation>
     </message>
 </context>
 <context>
@@ -11475,12 +11697,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>带有演示锁的临时本地服务器。关闭标签页后，该服务器即停止。</translation>
     </message>
     <message>
-        <source>DEMO</source>
-        <translation>演示</translation>
+        <source>SANDBOX</source>
+        <translation>沙箱</translation>
     </message>
     <message>
-        <source>This demo has simulated clients. Click Show beside a problem, or search for monthly-report.</source>
-        <translation>此演示使用模拟客户端。请点击问题旁的“显示”，或搜索 monthly-report。</translation>
+        <source>The clients are simulated. Click Show beside a problem, or search for monthly-report.</source>
+        <translation>客户端是模拟的。请点击问题旁的“显示”，或搜索 monthly-report。</translation>
     </message>
 </context>
 <context>
@@ -12590,10 +12812,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>该命令已被重命名或被代理拦截。请放行该命令，或直接连接服务器</translation>
     </message>
     <message>
-        <source>the server restarted and lost its locks. Other clients can now acquire them, even though the original holders may still be running</source>
-        <translation>服务器重启后丢失了锁。其他客户端现在可以获取这些锁，而原持有者可能仍在运行</translation>
-    </message>
-    <message>
         <source>the file is in use</source>
         <translation>文件正被占用</translation>
     </message>
@@ -12717,16 +12935,20 @@ To declare what is normal for some keys, add lines like these to
         <source>if the Sentinels have their own credentials, enter them in the connection form</source>
         <translation>如果 Sentinel 有自己的凭据，请在连接表单中输入</translation>
     </message>
+    <message>
+        <source>the server restarted and lost %1. Other clients can now acquire a lost lock, even though its original holder may still be running</source>
+        <translation>服务器重启后丢失了 %1。其他客户端现在可以获取丢失的锁，而原持有者可能仍在运行</translation>
+    </message>
+    <message>
+        <source>some locks</source>
+        <translation>部分锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DiagnosisMessage</name>
     <message>
         <source>Show</source>
         <translation>显示</translation>
-    </message>
-    <message>
-        <source>The diagnosis ended at %1.</source>
-        <translation>诊断结束于 %1。</translation>
     </message>
 </context>
 <context>
@@ -14343,14 +14565,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>在筛选框中按 Esc 可清除筛选，按 Enter 可在服务器上查询某个键。</translation>
     </message>
     <message>
-        <source>Connect to another server, or try the demo.</source>
-        <translation>连接到另一台服务器，或试用演示。</translation>
-    </message>
-    <message>
-        <source>This demo is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
-        <translation>此演示仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
-    </message>
-    <message>
         <source>The scan is complete. To search for locks with unusual names, use “Discover key patterns”.</source>
         <translation>扫描已完成。使用“发现键模式”可搜索名称特殊的锁。</translation>
     </message>
@@ -14361,6 +14575,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Some keys may be locks. They are listed below as possible locks.</source>
         <translation>有些键可能是锁，已作为疑似锁列在下方。</translation>
+    </message>
+    <message>
+        <source>Connect to another server, or try the sandbox.</source>
+        <translation>连接到另一台服务器，或试用沙箱。</translation>
+    </message>
+    <message>
+        <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
+        <translation>此沙箱仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
     </message>
 </context>
 <context>
@@ -14653,10 +14875,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请检查该键和服务器的状态</translation>
     </message>
     <message>
-        <source>this operation is not supported with the current server, file, program or settings</source>
-        <translation>当前的服务器、文件、程序或设置不支持此操作</translation>
-    </message>
-    <message>
         <source>the command may have run, so it was not retried; check the lock before you continue</source>
         <translation>命令可能已经执行，因此未重试；请先检查锁的状态再继续</translation>
     </message>
@@ -14697,6 +14915,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, run lockscope-cli connections add %2 --writable, or set &quot;read_only&quot;: false in %3</source>
         <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请运行 lockscope-cli connections add %2 --writable，或在 %3 中设置 &quot;read_only&quot;: false</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>try another action, or check the server&apos;s version and settings</source>
+        <translation>请尝试其他操作，或检查服务器的版本和设置</translation>
     </message>
 </context>
 <context>
@@ -16045,6 +16271,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Check the locks to force-release</source>
         <translation>请勾选要强制释放的锁</translation>
     </message>
+    <message>
+        <source>The members have changed. Show the new members, or cancel.</source>
+        <translation>成员已更改。请显示新成员，或取消。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GoToTimeDialog</name>
@@ -16177,24 +16407,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>持有者 %1</translation>
     </message>
     <message>
-        <source>(several holders)</source>
-        <translation>（多个持有者）</translation>
-    </message>
-    <message>
-        <source>(unknown holders)</source>
-        <translation>（未知持有者）</translation>
-    </message>
-    <message>
         <source>(other groups)</source>
         <translation>（其他锁组）</translation>
     </message>
     <message>
         <source>%L1 held</source>
         <translation>持有 %L1 个</translation>
-    </message>
-    <message>
-        <source>Current finding: %1</source>
-        <translation>当前发现：%1</translation>
     </message>
     <message>
         <source>These tokens do not name a process, so the locks may belong to different holders.</source>
@@ -16219,12 +16437,28 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>≥ %L1 waiting</source>
-        <translation>≥ %L1 个在等待</translation>
-    </message>
-    <message>
         <source>clients probably waiting</source>
         <translation>可能有客户端在等待</translation>
+    </message>
+    <message>
+        <source>Not identified</source>
+        <translation>未识别</translation>
+    </message>
+    <message>
+        <source>free</source>
+        <comment>a lock that nobody holds</comment>
+        <translation>空闲</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%L1 more</source>
+        <comment>locks of a group</comment>
+        <translation>另有 %L1 个</translation>
     </message>
 </context>
 <context>
@@ -16566,10 +16800,6 @@ To declare what is normal for some keys, add lines like these to
         <source>Expand or collapse a group</source>
         <translation>展开或折叠分组</translation>
     </message>
-    <message>
-        <source>Resize the Activity pane while it has the focus</source>
-        <translation>在“活动”窗格获得焦点时调整其高度</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::History</name>
@@ -16887,14 +17117,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Commands not shown: %1.</source>
         <translation>未显示的命令：%1。</translation>
-    </message>
-    <message>
-        <source>already held; one open connection is old enough to have acquired it</source>
-        <translation>已被持有；有一个现有连接建立得足够早，可能获取了该锁</translation>
-    </message>
-    <message>
-        <source>already held; %1 open connections are old enough to have acquired it</source>
-        <translation>已被持有；有 %1 个现有连接建立得足够早，可能获取了该锁</translation>
     </message>
     <message>
         <source>in a flush</source>
@@ -18433,10 +18655,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>主窗口未连接到服务器；请先连接，或选择沙箱</translation>
     </message>
     <message>
-        <source>the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox options instead</source>
-        <translation>当前连接是演示沙箱，压力实验室无法使用；请改选一个“沙箱”选项</translation>
-    </message>
-    <message>
         <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. Enabling this option slows the run.</source>
         <translation>让客户端通过代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中，此选项还会添加一个副本。启用后运行速度会变慢。</translation>
     </message>
@@ -18507,6 +18725,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>With the default of 10 seconds, the run continues for up to 2 minutes until each one-time fault has played out.</source>
         <translation>使用默认的 10 秒时，运行最长持续 2 分钟，直到每个一次性故障都已完整生效。</translation>
+    </message>
+    <message>
+        <source>the stress lab cannot use this tab&apos;s sandbox; select one of the Sandbox options, which start their own servers</source>
+        <translation>压力实验室无法使用此标签页的沙箱；请改选一个“沙箱”选项，它们会启动自己的服务器</translation>
     </message>
 </context>
 <context>
@@ -19316,8 +19538,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
     </message>
     <message>
-        <source>You cannot link to the demo, because its server stops when its tab closes.</source>
-        <translation>无法链接到演示，因为演示服务器会随标签页关闭而停止。</translation>
+        <source>You cannot link to the sandbox, because its server stops when its tab closes.</source>
+        <translation>无法链接到沙箱，因为沙箱服务器会随标签页关闭而停止。</translation>
     </message>
 </context>
 <context>
@@ -19341,6 +19563,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Short-lived locks are refreshed once a second, so this hold may have ended.</source>
         <translation>短时锁每秒刷新一次，因此这次持有可能已经结束。</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
     </message>
 </context>
 <context>
@@ -19501,20 +19727,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>操作</translation>
     </message>
     <message>
-        <source>No grouping</source>
-        <translation>不分组</translation>
-    </message>
-    <message>
-        <source>By lock group</source>
-        <translation>按锁组</translation>
-    </message>
-    <message>
-        <source>By holder</source>
-        <translation>按持有者</translation>
-    </message>
-    <message>
         <source>Grou&amp;ping</source>
         <translation>分组(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Holders</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>活动</translation>
     </message>
 </context>
 <context>
@@ -19556,6 +19786,33 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Password for %1</source>
         <translation>%1 的密码</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Members</name>
+    <message>
+        <source>(%1 ago)</source>
+        <translation>（%1前）</translation>
+    </message>
+    <message>
+        <source>(in %1)</source>
+        <translation>（%1后）</translation>
+    </message>
+    <message>
+        <source>[masked]</source>
+        <translation>[已隐藏]</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>not read, because they may be too large</source>
+        <translation>未读取，因为成员可能过大</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
     </message>
 </context>
 <context>
@@ -19819,6 +20076,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: release one lock to break the cycle, if it persists.</source>
         <translation>建议：如果循环仍然存在，释放其中一个锁以打破循环。</translation>
+    </message>
+    <message>
+        <source>Not renewed</source>
+        <translation>未续期</translation>
     </message>
 </context>
 <context>
@@ -20375,6 +20636,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Lockscope did not acquire this hold of %1</source>
         <translation>%1 的这次持有不是由 Lockscope 获取的</translation>
     </message>
+    <message>
+        <source>the content of the key has changed since the preview</source>
+        <translation>键的内容在预览之后已更改</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::OutputGuard</name>
@@ -20446,10 +20711,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>打开录制文件…</translation>
     </message>
     <message>
-        <source>Try the demo</source>
-        <translation>试用演示</translation>
-    </message>
-    <message>
         <source>Lockscope also accepts host:port, a redis-cli command, and URIs for TLS, Sentinel, Cluster and Unix sockets. Press F1 for the manual.</source>
         <translation>也可以输入 host:port、redis-cli 命令，或 TLS、Sentinel、集群和 Unix 套接字的 URI。按 F1 查看手册。</translation>
     </message>
@@ -20492,6 +20753,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1; no lock activity</source>
         <translation>%1；没有锁活动</translation>
+    </message>
+    <message>
+        <source>Try the sandbox</source>
+        <translation>试用沙箱</translation>
     </message>
 </context>
 <context>
@@ -21270,17 +21535,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::ProblemList</name>
-    <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>Other findings</source>
-        <translation>其他发现</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::ProgramDetails</name>
     <message>
         <source>The program&apos;s output</source>
@@ -21447,6 +21701,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 ms</source>
         <translation>%1 毫秒</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RateStrip</name>
+    <message>
+        <source>Acquired, last 2 minutes</source>
+        <translation>最近 2 分钟的获取</translation>
     </message>
 </context>
 <context>
@@ -22836,10 +23097,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>持有者可能仍在运行。</translation>
     </message>
     <message>
-        <source>. If its members are the holders, you can mark the key as a lock instead</source>
-        <translation>。如果其成员就是持有者，也可以将该键标记为锁</translation>
-    </message>
-    <message>
         <source>The lock may now have your token %1.</source>
         <translation>该锁现在可能带有您的令牌 %1。</translation>
     </message>
@@ -22854,6 +23111,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>the key has several members, so pass --expect-token MEMBER for each one to release, or confirm the preview in a terminal without --yes</source>
+        <translation>该键有多个成员，请为每个要释放的成员指定 --expect-token MEMBER，或在终端中不带 --yes 运行并确认预览</translation>
+    </message>
+    <message>
+        <source>Check the members to release.</source>
+        <translation>请勾选要释放的成员。</translation>
+    </message>
+    <message>
+        <source>Lockscope does not recognize this %1 as a lock. To release up to 32 members (40 KiB), pass only this KEY to force-release, and either confirm in a terminal or mark the key as a lock first. Otherwise, declare its layout in the families file</source>
+        <translation>Lockscope 未将此 %1 识别为锁。要释放最多 32 个成员（40 KiB），请只将此 KEY 传给 force-release，并在终端中确认，或先将该键标记为锁。否则，请在锁组件定义文件中声明其结构</translation>
+    </message>
+    <message>
+        <source>Lockscope does not recognize this %1 as a lock. To release up to 32 members (40 KiB), select only this key. Otherwise, declare its layout in the families file</source>
+        <translation>Lockscope 未将此 %1 识别为锁。要释放最多 32 个成员（40 KiB），请只选择此键。否则，请在锁组件定义文件中声明其结构</translation>
+    </message>
+    <message>
+        <source>the key does not contain every member that you named</source>
+        <translation>该键不包含您指定的全部成员</translation>
+    </message>
+    <message>
+        <source>The members of this key can only be released.</source>
+        <translation>此键的成员只能释放。</translation>
     </message>
 </context>
 <context>
@@ -25211,13 +25492,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Scans and load</source>
         <translation>扫描与负载</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::Session</name>
-    <message>
-        <source>Demo</source>
-        <translation>演示</translation>
     </message>
 </context>
 <context>
@@ -28737,10 +29011,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此键是标记（例如冷却键或幂等键），任何运行都可以修改它。</translation>
     </message>
     <message>
-        <source>A run whose renewals failed with errors went on with its work after the lock had expired.</source>
-        <translation>某次运行的续期因错误而失败，但它在锁过期后仍继续工作。</translation>
-    </message>
-    <message>
         <source>Note the time of each successful renewal, and stop the work before that lease ends.</source>
         <translation>请记录每次成功续期的时间，并在该租约结束前停止工作。</translation>
     </message>
@@ -28795,18 +29065,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>If the key is a lock or a part of one, check and take it in one script or with SET NX.</source>
         <translation>如果该键是锁或锁的一部分，请在一个脚本中或使用 SET NX 完成检查和获取。</translation>
-    </message>
-    <message>
-        <source>The work continues after a failed renewal</source>
-        <translation>续期失败后工作仍在继续</translation>
-    </message>
-    <message>
-        <source>A run whose renewal found another holder&apos;s lock went on with its work.</source>
-        <translation>某次运行在续期时遇到了另一持有者的锁，却继续了工作。</translation>
-    </message>
-    <message>
-        <source>Check the result of each renewal, and stop the work if the lock is lost.</source>
-        <translation>请检查每次续期的结果，并在锁丢失时停止工作。</translation>
     </message>
     <message>
         <source>The command [%1] changed %2 while another holder had it, so %3 is undecided.</source>
@@ -29015,6 +29273,38 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Remark on %1: %2.</source>
         <translation>关于 %1 的备注：%2。</translation>
+    </message>
+    <message>
+        <source>A run without the lock %1 may still have been at work when the lab ended it, so %2 is undecided. Let such a run exit or try again, or watch it for longer.</source>
+        <translation>未持有锁 %1 的某次运行在被结束时可能仍在工作，因此 %2 无法判定。请让这类运行退出或重试，或延长观察时间。</translation>
+    </message>
+    <message>
+        <source>Use --duration %1s.</source>
+        <translation>请使用 --duration %1s。</translation>
+    </message>
+    <message>
+        <source>Enter %1 s in “Run for”.</source>
+        <translation>请在“运行时长”中输入 %1 秒。</translation>
+    </message>
+    <message>
+        <source>A run was not seen to stop its work after its renewal of %1 had failed, and the lease is too long to wait for, so late_renewal is undecided.</source>
+        <translation>某次运行对 %1 续期失败后，未观察到它停止工作，而租期太长，无法等待，因此 late_renewal 无法判定。</translation>
+    </message>
+    <message>
+        <source>A run went on after its lease on %1 had ended, but the lab cannot tell whether that work needs this lock, so late_renewal is undecided.</source>
+        <translation>某次运行在 %1 的租期结束后仍在继续，但无法确定这些工作是否需要此锁，因此 late_renewal 无法判定。</translation>
+    </message>
+    <message>
+        <source>%1 fails to renew the lock.</source>
+        <translation>%1 续期失败。</translation>
+    </message>
+    <message>
+        <source>A&apos;s last confirmed lease ends, and A finishes the step that was under way.</source>
+        <translation>A 最后一次确认的租期结束，A 完成了正在进行的步骤。</translation>
+    </message>
+    <message>
+        <source>The work continues after a failed renewal, even when the last confirmed lease has ended.</source>
+        <translation>续期失败后，即使最后一次确认的租期已经结束，工作仍在继续。</translation>
     </message>
 </context>
 <context>
@@ -29391,13 +29681,13 @@ To declare what is normal for some keys, add lines like these to
         <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Its TTL has since elapsed.</source>
         <translation>该锁原本每 %1续期一次，但续期已停止。上次续期：%2前。其 TTL 现已到期。</translation>
     </message>
+    <message>
+        <source>by the TTL, stopped renewing about %1 ago</source>
+        <translation>根据 TTL，约 %1前停止续期</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TabSummaryText</name>
-    <message>
-        <source>Demo</source>
-        <translation>演示</translation>
-    </message>
     <message>
         <source>New tab</source>
         <translation>新标签页</translation>
@@ -29437,6 +29727,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Not connected</source>
         <translation>未连接</translation>
+    </message>
+    <message>
+        <source>Sandbox</source>
+        <translation>沙箱</translation>
     </message>
 </context>
 <context>
@@ -29661,6 +29955,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This lock is skipped: %1. To release the lock, select the new holder.</source>
         <translation>已跳过此锁：%1。要释放该锁，请选择新的持有者。</translation>
+    </message>
+    <message>
+        <source>Show the new members</source>
+        <translation>显示新成员</translation>
     </message>
 </context>
 <context>
@@ -30101,6 +30399,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Note</source>
         <translation>备注</translation>
+    </message>
+    <message>
+        <source>%1 holds of %2 expired instead of being released.</source>
+        <translation>%2 有 %1 次持有未被释放，而是过期了。</translation>
+    </message>
+    <message>
+        <source>Polled</source>
+        <translation>轮询</translation>
     </message>
 </context>
 <context>
@@ -31311,33 +31617,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::TrendStrip</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Trends</source>
-        <translation>趋势</translation>
-    </message>
-    <message>
-        <source>Acquired</source>
-        <translation>获取</translation>
-    </message>
-    <message>
-        <source>The rate at which clients acquire locks</source>
-        <translation>客户端获取锁的速率</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>The clients that are known to wait. A dash means unknown, because clients that poll leave no sign.</source>
-        <translation>已知正在等待的客户端。短横线表示未知，因为轮询的客户端不会留下痕迹。</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::TypedMoment</name>
     <message>
         <source>expected a time such as 03:12, &apos;yesterday 03:12&apos;, 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
@@ -31689,10 +31968,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::Waiters</name>
     <message>
-        <source>this type of lock has no waiter queue</source>
-        <translation>此类型的锁没有等待队列</translation>
-    </message>
-    <message>
         <source>Waiters block on the list of free tokens, and Redis does not report which list a client is blocked on.</source>
         <translation>等待者阻塞在空闲令牌列表上，而 Redis 不报告客户端阻塞在哪个列表上。</translation>
     </message>
@@ -31767,6 +32042,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>There are no waiters: a duplicate query returns the job that is already running.</source>
         <translation>没有等待者：相同查询的请求会返回已在运行的作业。</translation>
+    </message>
+    <message>
+        <source>only a trace can find the waiters of this lock</source>
+        <translation>只有追踪才能发现此锁的等待者</translation>
     </message>
 </context>
 <context>
