@@ -147,6 +147,9 @@ QString suspicionText(const LockRecord& record, SteadyTime now)
     QStringList lines;
     for (const Suspicion& suspicion : suspicionsOf(record))
         lines += suspicionEvidence(record, suspicion.kind, now);
+    // A verdict can rest on other evidence, such as waiters or a stop together with other locks.
+    if (lines.isEmpty() && assess(record, now).isWarning())
+        return {};
     if (lines.isEmpty())
         return LockWords::tr("There is no evidence that this lock is stuck.");
     lines += LockWords::tr(

@@ -28,7 +28,7 @@ namespace lockscope {
 /// is a lock at all. Several sentences, one line each.
 [[nodiscard]] QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now);
 /// The evidence for all that speaks against a lock, one line each, and that it is no proof; says so where there is
-/// none.
+/// none, but is empty if the lock has a warning for another reason.
 [[nodiscard]] QString suspicionText(const LockRecord& record, SteadyTime now);
 /// Whether it was recognised by its shape alone, and may be no lock.
 [[nodiscard]] bool isLockDoubtful(const LockRecord& record);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/locktext.h"
 
+#include "assessment/assessment.h"
 #include "families/familyregistry.h"
 #include "support/testsupport.h"
 
@@ -13,6 +14,7 @@ private Q_SLOTS:
     void saysWhy_data();
     void saysWhy();
     void doubtIsSaid();
+    void aWarningIsNotDenied();
     void aMissingMasterIsNoDenial();
 };
 
@@ -80,6 +82,17 @@ void TestLockText::doubtIsSaid()
     QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("This is inferred")));
     lock.family = FamilyId::None;
     QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("No lock library was recognized")));
+}
+
+void TestLockText::aWarningIsNotDenied()
+{
+    LockRecord lock = sample(LockState::Held);
+    lock.lease = 1h;
+    lock.deadline = now + 50min;
+    lock.acquiredAt = lock.firstSeen = now - 10min;
+    lock.extras.set(&LockExtras::waiters, 1);
+    QVERIFY(assess(lock, now).isWarning());
+    QVERIFY(!suspicionText(lock, now).contains(QStringLiteral("no evidence")));
 }
 
 void TestLockText::aMissingMasterIsNoDenial()
