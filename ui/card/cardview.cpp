@@ -336,7 +336,7 @@ void CardView::showEvidence()
     std::array<QList<FactRows::Row>, 2> folded;
     for (const CardEvidence& line : std::as_const(m_card.evidence)) {
         const Fold fold = valueLabels.contains(line.label) ? Fold::Value : Fold::Evidence;
-        const bool isUnfolded = line.isDecisive && decisive.size() < mostUnfolded;
+        const bool isUnfolded = line.isNeededForStep || (line.isDecisive && decisive.size() < mostUnfolded);
         (isUnfolded ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text }, line.table });
     }
     for (const CardStep& step : std::as_const(m_card.furtherSteps)) {

@@ -57,6 +57,7 @@ struct CardEvidence {
     /// The same as a short table, for a layout that has columns; usually empty. The first row is the header, and a row
     /// of one cell is a note.
     QList<QStringList> table {};
+    bool isNeededForStep = false; ///< the reader needs it to take the next step, so no layout may fold it away
 
     friend bool operator==(const CardEvidence&, const CardEvidence&) = default;
 };

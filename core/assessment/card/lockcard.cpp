@@ -75,8 +75,11 @@ void addFieldToSubject(LockCard& card, const LockRecord& lock)
 
 void addClosedConnections(LockCard& card, const ClosedConnections& closed, const CardContext& context)
 {
-    if (const QString text = closedConnectionsText(closed, context.disclosure != Disclosure::Nothing); !text.isEmpty())
-        card.evidence += sentenceEvidence(text, true);
+    const QString text = closedConnectionsText(closed, context.disclosure != Disclosure::Nothing);
+    if (text.isEmpty())
+        return;
+    card.evidence += sentenceEvidence(text, true);
+    card.evidence.last().isNeededForStep = closed.isOfStop || closed.hostCount > 0;
 }
 
 /// `counted` has the waiters of all holds together.
