@@ -104,4 +104,13 @@ void joinLateReleases(std::vector<Problem>& problems)
     }
 }
 
+SteadyTime unifiedStopTime(std::set<SteadyTime>& known, SteadyTime stop)
+{
+    constexpr Milliseconds drift { 50 };
+    if (stop == unknownTime)
+        return stop;
+    const auto closest = known.lower_bound(stop - drift);
+    return closest != known.end() && *closest <= stop + drift ? *closest : *known.insert(stop).first;
+}
+
 } // namespace lockscope

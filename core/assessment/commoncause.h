@@ -3,6 +3,8 @@
 
 #include "assessment/problemreport.h"
 
+#include <set>
+
 namespace lockscope {
 
 /// Differs for two locks only if their tokens show different processes. A version 1 UUID shows only its host for
@@ -20,5 +22,9 @@ void joinLateReleases(std::vector<Problem>& problems);
 /// When the holder of an abandoned lock stopped; `unknownTime` if that is not known. Also unknown if clients wait for
 /// the lock, because such a lock keeps a problem of its own.
 [[nodiscard]] SteadyTime stopTimeOf(const LockRecord& lock, const Assessment& verdict);
+
+/// The time in `known` that is the same common stop as `stop`, or else `stop`, which is then added. Each lock's time is
+/// rounded by itself whenever it is stored, so the times of one stop drift apart. `unknownTime` stays.
+[[nodiscard]] SteadyTime unifiedStopTime(std::set<SteadyTime>& known, SteadyTime stop);
 
 } // namespace lockscope

@@ -232,13 +232,14 @@ QByteArray stoppedHolderOf(const AssessedLock& lock)
 void joinCommonStops(std::vector<std::vector<AssessedLock>>& parts)
 {
     std::map<std::pair<qint32, SteadyTime>, std::map<QByteArray, std::vector<AssessedLock>>> stops;
+    std::set<SteadyTime> times;
     for (std::vector<AssessedLock>& part : std::exchange(parts, {})) {
         const auto member = std::ranges::find_if(part, isOfCommonStop);
         if (member == part.end()) {
             parts.push_back(std::move(part));
             continue;
         }
-        auto& holders = stops[{ member->record().database, member->verdict.commonStopAt }];
+        auto& holders = stops[{ member->record().database, unifiedStopTime(times, member->verdict.commonStopAt) }];
         std::ranges::copy(part, std::back_inserter(holders[stoppedHolderOf(*member)]));
     }
 

@@ -57,6 +57,8 @@ struct LockDoubts {
     SteadyTime lastPolled {}; ///< the latest evidence of polling
     /// The watch has checked this hold for long enough to tell whether it is polled. False means unknown, not "no".
     bool isPollingKnown = false;
+    /// No renewal of this hold was seen, but its group renews, and the TTL shows that none is overdue. Not stored.
+    bool awaitsRenewal = false;
 
     [[nodiscard]] bool hasInferredStop() const { return usualPeriodMs > 0; }
     [[nodiscard]] bool isPolled() const { return polledSince != SteadyTime {}; }
@@ -73,7 +75,8 @@ struct LockDoubts {
     [[nodiscard]] bool isEmpty() const
     {
         return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown && !isPolled() && !isPollingKnown
-            && !isPollingUnobserved() && !isLinkUnobserved() && job == JobState::Unknown && !hasInferredStop();
+            && !isPollingUnobserved() && !isLinkUnobserved() && job == JobState::Unknown && !hasInferredStop()
+            && !awaitsRenewal;
     }
     friend bool operator==(const LockDoubts&, const LockDoubts&) = default;
 };

@@ -103,6 +103,25 @@ QString stoppedHolderSentence(const Problem& problem, const CardContext& context
     return hasWaiters ? ProblemCellText::tr("%1 Other clients want these locks.").arg(sentence) : sentence;
 }
 
+/// Empty unless clients wait for locks whose TTLs all show the same stop.
+QString inferredStopSentence(const Problem& problem, const CardContext& context)
+{
+    const SteadyTime stop = problem.verdict.inferredStopAt;
+    if (problem.kind != ProblemKind::Blocking || !problem.verdict.hasInferredStop() || !context.report
+        || !problem.isAboutCurrentHolds() || problem.remembered || problem.verdict.isPresumed || problem.locks.empty())
+        return {};
+    const auto hasStoppedThen = [&](const SharedLock& lock) {
+        const HoldFacts facts = holdFactsOf(*lock, context.now);
+        return facts.hasInferredStop() && std::chrono::abs(facts.inferredStopAt - stop) <= facts.usualRenewalPeriod;
+    };
+    if (!std::ranges::all_of(problem.locks, hasStoppedThen))
+        return {};
+
+    const EvidenceMoment now { context.report->takenAt, context.report->takenAtMs };
+    return ProblemCellText::tr("By the TTL, renewals stopped at about %2 for %1. Other clients are probably waiting.")
+        .arg(problemSubject(problem), wallSecondText(now.wallOf(stop)));
+}
+
 QString problemRowExplanation(const ProblemCells& cells, const LockCard& card)
 {
     QStringList lines { cells.verdict, card.title(), cells.row.who,
@@ -121,6 +140,8 @@ QString sentenceOfProblemItself(const Problem& problem, const CardContext& conte
 {
     constexpr int longestKey = 120;
     if (QString sentence = stoppedHolderSentence(problem, context); !sentence.isEmpty())
+        return sentence;
+    if (QString sentence = inferredStopSentence(problem, context); !sentence.isEmpty())
         return sentence;
 
     const ProblemReport* report = context.report;

@@ -251,7 +251,14 @@ ReleaseRisk BatchHolders::presentRiskAt(qsizetype index) const
         return ReleaseRisk::Connected;
 
     const bool mayResume = lock.verdict.mayStillRenew() || lacksRenewals(lock.verdict);
-    return mayResume && !isHolderGone(index) ? ReleaseRisk::PausedRenewals : ReleaseRisk::None;
+    if (isHolderGone(index))
+        return ReleaseRisk::None;
+    if (mayResume)
+        return ReleaseRisk::PausedRenewals;
+
+    // After a deploy, or in a window that has just opened, a live holder has not been seen to renew yet.
+    const LockDoubts* doubts = lock.hold->extras->doubts.get();
+    return doubts && doubts->awaitsRenewal ? ReleaseRisk::NotStopped : ReleaseRisk::None;
 }
 
 void BatchHolders::uncheckIfRisky(ReleaseCandidate& candidate, qsizetype index, ReleaseRisk risk)
@@ -299,11 +306,13 @@ const QList<HolderGroup>& BatchHolders::groups() const
 
     // Without a name, only a common stop shows that locks belong together.
     std::map<std::tuple<QByteArray, Liveness, SteadyTime>, qsizetype> rows;
+    std::set<SteadyTime> stops;
     m_groups.clear();
     for (qsizetype index = 0; index < m_locks.size(); ++index) {
         const Lock& lock = m_locks.at(index);
         const Liveness state = stateAt(index);
-        const SteadyTime stop = lock.process.isEmpty() ? lock.verdict.commonStopAt : unknownTime;
+        const SteadyTime stop
+            = lock.process.isEmpty() ? unifiedStopTime(stops, lock.verdict.commonStopAt) : unknownTime;
         const auto [row, isNew] = rows.try_emplace({ lock.holder, state, stop }, m_groups.size());
         if (isNew)
             m_groups.append({ .process = lock.process, .name = lock.name, .state = state });

@@ -12,7 +12,7 @@ enum class ReleaseRisk : quint8 {
     LiveHolder,
     Connected, ///< the holder's process still runs, or a connection has the name in the token
     PausedRenewals, ///< renewals are late or have stopped, but the holder is not known to be gone
-    NotStopped, ///< the holder of another selected lock has stopped renewing or is gone, and this one is not gone
+    NotStopped, ///< not gone, while another selected holder has stopped or is gone, or its own renewal is not yet due
     Leader,
     PossibleLock,
 };

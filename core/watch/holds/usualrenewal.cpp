@@ -74,6 +74,13 @@ std::optional<SteadyTime> inferredRenewalOf(const LockRecord& lock, const UsualR
     return renewedAt;
 }
 
+std::optional<SteadyTime> renewalOverdueAt(const LockRecord& lock, const UsualRenewal& usual)
+{
+    if (!hasRenewableLease(lock) || Milliseconds(lock.lease) > usual.lease + usual.period + threshold::slack)
+        return {};
+    return lock.deadline - usual.lease + inferredSilenceOf(usual);
+}
+
 Milliseconds inferredSilenceOf(const UsualRenewal& usual)
 {
     return std::max(2 * usual.period, shortestInferredSilence);

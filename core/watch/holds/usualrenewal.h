@@ -32,5 +32,7 @@ struct UsualRenewal {
 [[nodiscard]] std::optional<SteadyTime> inferredRenewalOf(const LockRecord& lock, const UsualRenewal& usual);
 /// How long after that renewal the lack of another one is a lead.
 [[nodiscard]] Milliseconds inferredSilenceOf(const UsualRenewal& usual);
+/// When the lock's next renewal is overdue if it renews like its group. Empty if its TTL is longer than theirs.
+[[nodiscard]] std::optional<SteadyTime> renewalOverdueAt(const LockRecord& lock, const UsualRenewal& usual);
 
 } // namespace lockscope

@@ -50,6 +50,8 @@ private:
     bool reviewLength(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
     /// Learns how the lock's group renews, or else compares the lock's TTL with that.
     bool reviewRenewals(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
+    /// Keeps LockDoubts::awaitsRenewal current.
+    bool reviewFirstRenewal(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
 
     const Clock& m_clock;
     LockStore& m_store;

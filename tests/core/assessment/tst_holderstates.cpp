@@ -2,6 +2,7 @@
 #include "assessment/card/lockcard.h"
 #include "assessment/card/lockverdict.h"
 #include "assessment/closedhosts.h"
+#include "assessment/commoncause.h"
 #include "assessment/ledger/earlierholders.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/urgency.h"
@@ -167,6 +168,7 @@ private Q_SLOTS:
     void anEarlyStopIsNotCalledAbandoned();
     void missedRenewalsAloneCheckNothing_data();
     void missedRenewalsAloneCheckNothing();
+    void aStoredStopStaysOneStop();
     void aStopWaitsForItsLastLocks();
     void irregularJobsDoNotStopTogether();
     void aRenewalLeavesTheStop();
@@ -294,6 +296,7 @@ void HolderStatesTest::missedRenewalsAloneCheckNothing_data()
     QTest::newRow("one slow item") << u"paused unknown"_s << QString();
     QTest::newRow("beside a gone holder") << u"together late paused gone unknown alive"_s << u"gone"_s;
     QTest::newRow("nobody has stopped") << u"unknown alive"_s << u"unknown"_s;
+    QTest::newRow("a rolling deploy") << u"deployed alive"_s << QString();
 }
 
 void HolderStatesTest::missedRenewalsAloneCheckNothing()
@@ -309,6 +312,11 @@ void HolderStatesTest::missedRenewalsAloneCheckNothing()
     locks.putSteady("lock:paused", 5min);
     locks.putSteady("lock:alive", 1s);
     locks.put("lock:unknown", "7f9c2ba4e88f827d616045507605853e", longLease.count());
+
+    locks.put("lock:deployed", "8f9c2ba4e88f827d616045507605853e", longLease.count());
+    LockDoubts fresh;
+    fresh.awaitsRenewal = true;
+    locks.edit("lock:deployed").extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(fresh));
 
     locks.putSteady("lock:gone", 8min);
     LockDoubts closed;
@@ -332,6 +340,16 @@ void HolderStatesTest::missedRenewalsAloneCheckNothing()
             checked += names.at(i);
     }
     QTEST(checked.join(u' '), "checked");
+}
+
+void HolderStatesTest::aStoredStopStaysOneStop()
+{
+    const SteadyTime stop = SystemClock::instance().now();
+    std::set<SteadyTime> known;
+    QVERIFY(unifiedStopTime(known, stop) == stop);
+    QVERIFY(unifiedStopTime(known, stop - 1ms) == stop && unifiedStopTime(known, stop + 2ms) == stop);
+    QVERIFY(unifiedStopTime(known, stop + 1s) == stop + 1s);
+    QVERIFY(unifiedStopTime(known, unknownTime) == unknownTime);
 }
 
 void HolderStatesTest::aStopWaitsForItsLastLocks()
@@ -431,6 +449,7 @@ void HolderStatesTest::aKilledHostIsNamedAmongOthers()
     QVERIFY(problemSentence(problem, context).endsWith(sentence));
     QVERIFY(problemEvidence(problem, report.takenAt).contains(sentence));
     QCOMPARE(std::ranges::count(card.evidence, sentence, &CardEvidence::text), 1);
+    QVERIFY(std::ranges::find(card.evidence, sentence, &CardEvidence::text)->isNeededForStep);
     RecordedIncident incident;
     addProblemMeasurements(incident, problem, report.takenAtMs);
     QCOMPARE(closedConnectionsText(incident.closed), sentence);

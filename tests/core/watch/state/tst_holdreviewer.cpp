@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "families/familyregistry.h"
+#include "problemlines/problemcells.h"
 #include "support/trackedtable.h"
 
 #include <QTest>
@@ -58,6 +59,7 @@ private Q_SLOTS:
     void theTtlShowsAStopAtOnce_data();
     void theTtlShowsAStopAtOnce();
     void anInferredStopNeedsAReadingAndEndsWithARenewal();
+    void aHoldAwaitsTheRenewalOfItsGroup();
     void aUsualHoldExcusesNoStop();
     void holdTimesWithoutRenewalsStillOpen();
 };
@@ -223,6 +225,24 @@ void HoldReviewerTest::anInferredStopNeedsAReadingAndEndsWithARenewal()
     QVERIFY(!hasStopped());
 }
 
+void HoldReviewerTest::aHoldAwaitsTheRenewalOfItsGroup()
+{
+    const auto awaits = [](const LockStore::Slot& slot) {
+        const LockDoubts* doubts = slot.record().extras->doubts.get();
+        return doubts && doubts->awaitsRenewal;
+    };
+    ReopenedWatch longer;
+    QVERIFY(!awaits(longer.find(1h)));
+
+    ReopenedWatch watch;
+    LockStore::Slot& slot = watch.find(10min);
+    QVERIFY(awaits(slot));
+    watch.clock.advance(14s);
+    slot.verifiedAt = watch.clock.now();
+    watch.reviewer.review({}, 10);
+    QVERIFY(!awaits(slot));
+}
+
 void HoldReviewerTest::aUsualHoldExcusesNoStop()
 {
     ReopenedWatch watch;
@@ -236,6 +256,15 @@ void HoldReviewerTest::aUsualHoldExcusesNoStop()
     QCOMPARE(slot.record().extras->doubts->holdLength(), HoldLength::LikePeers);
     const Assessment verdict = assess(slot.record(), watch.clock.now());
     QVERIFY(verdict.isWarning() && verdict.problem == ProblemKind::Blocking);
+
+    Problem problem = Problem::of(verdict.rule, verdict.severity, verdict.certainty);
+    problem.locks.emplace_back() = slot.record();
+    problem.keys += slot.record().key;
+    problem.verdict = verdict;
+    ProblemReport report;
+    report.takenAt = watch.clock.now();
+    const QString line = problemSentence(problem, { .now = report.takenAt, .report = &report });
+    QVERIFY2(line.startsWith(u"By the TTL, renewals stopped at about "), qPrintable(line));
 }
 
 void HoldReviewerTest::holdTimesWithoutRenewalsStillOpen()
