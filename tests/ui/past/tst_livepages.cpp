@@ -15,6 +15,7 @@
 #include "locktable/locktableview.h"
 #include "past/holdspanel.h"
 #include "past/recordingkeeper.h"
+#include "problems/problemlist.h"
 #include "server/serverpage.h"
 #include "story/storypage.h"
 #include "stresslab/runview.h"
@@ -296,8 +297,8 @@ void LivePagesTest::pagesFitASmallWindow()
 
     AlertWatch& alerts = m_live->part<AlertControl>()->watch();
     QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
-    IncidentsPage panel(
-        {}, session(), m_live->settings, *m_live->part<AlertControl>(), *m_live->part<TimelineKeeper>(), nullptr);
+    IncidentsPage panel({}, session(), m_live->settings, *m_live->part<AlertControl>(), *m_live->part<TimelineKeeper>(),
+        *m_live->part<ProblemList>(), nullptr);
     AlertRulesDialog rules(alerts);
     HoldsPanel history({});
     history.setFile(m_live->window->past()->keeper().file(), false);
