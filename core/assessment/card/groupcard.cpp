@@ -2,6 +2,7 @@
 #include "assessment/card/groupcard.h"
 
 #include "assessment/card/cardwords.h"
+#include "assessment/closedhosts.h"
 #include "base/text/plural.h"
 
 #include <algorithm>
@@ -38,13 +39,21 @@ LockCard cardOfGroupSample(const GroupDescription& group, const CardContext& con
 
 LockCard groupCard(const GroupDescription& group, std::span<const SharedLock> selected, const CardContext& context)
 {
-    LockCard card
-        = isGroupStillSelected(group, selected) ? selectionCard(selected, context) : cardOfGroupSample(group, context);
+    const bool isSelected = isGroupStillSelected(group, selected);
+    LockCard card = isSelected ? selectionCard(selected, context) : cardOfGroupSample(group, context);
     card.subject = group.name;
     card.count = group.held > 1 ? CardWords::tr("%n locks", nullptr, pluralCount(group.held)) : QString();
 
+    // The operator is asked to check on the holder, so the hosts that left must not be folded away.
+    const std::span<const SharedLock> locks
+        = isSelected ? selected : std::span(group.sample.constData(), size_t(group.sample.size()));
+    const QString closed = closedConnectionsText(
+        closedConnectionsOf(locks, context.now, context.report), context.disclosure != Disclosure::Nothing);
+    card.evidence.removeIf([&closed](const CardEvidence& line) { return !closed.isEmpty() && line.text == closed; });
+    const QString remarks = QString(closed + u'\n' + group.remarks).trimmed();
+
     card.figures = { { CardWords::tr("Usually"), group.usualHold }, { CardWords::tr("Rate"), group.rate },
-        { CardWords::tr("Endings"), group.endings.join(u'\n') }, { CardWords::tr("Note"), group.remarks } };
+        { CardWords::tr("Endings"), group.endings.join(u'\n') }, { CardWords::tr("Note"), remarks } };
     card.figures.removeIf([](const CardEvidence& figure) { return figure.text.isEmpty(); });
     return card;
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/groupcard.h"
 #include "assessment/card/lockcard.h"
 #include "assessment/card/lockverdict.h"
 #include "assessment/closedhosts.h"
@@ -487,6 +488,9 @@ void HolderStatesTest::closedConnectionsAreStatedAsFarAsListed()
     fleet.putStopped(lastRenewal);
     const QString sentence = fleet.sentenceOf(ListedFleet::keyOf(0));
     QVERIFY2(sentence.contains(QRegularExpression(pattern)), qPrintable(sentence));
+
+    const GroupDescription holder { .held = 1, .sample = { fleet.shown(ListedFleet::keyOf(0)) } };
+    QCOMPARE(groupCard(holder, {}, { .now = fleet.clock.now() }).figures.value(0).text, sentence);
 }
 
 void HolderStatesTest::aLockWithoutRenewalsNamesWhatClosedDuringItsHold()
