@@ -107,7 +107,7 @@ private:
         const QString name = m_groups.name(m_section);
         const QString note = m_groups.note(m_section);
         const bool needsRoom = groupIndent + widthOf(name) * 11 / 10 + groupNoteGap + widthOf(note) > title.width();
-        if (needsRoom && (holder.isEmpty() || holder == unknownFigure())) {
+        if (needsRoom && !m_section.group.isHolder() && (holder.isEmpty() || holder == unknownFigure())) {
             title = extendedBy(extendedBy(title, LockColumn::Owner), LockColumn::Token);
         } else if (const QRect cell = groupCellText(m_row, LockColumn::Owner); !cell.isEmpty()) {
             paintWideRowText(m_painter, extendedBy(cell, LockColumn::Token), holder,
@@ -116,7 +116,7 @@ private:
         paintTitle(title, name, note);
     }
 
-    void paintTitle(QRect title, const QString& name, const QString& note) const
+    void paintTitle(QRect title, const QString& name, QString note) const
     {
         const ThemeColors& colors = currentColors();
         if (!m_section.isPlain) {
@@ -125,12 +125,22 @@ private:
         }
         title.setLeft(title.left() + groupIndent);
 
-        // The note of a holder begins with its count. A long name leaves any other note a third of the room.
+        // The note of a holder begins with its count, and the counts form a column. Its verdict is whole or absent.
         const bool isHolder = m_section.group.isHolder();
-        const int wantedByNote = note.isEmpty() ? 0 : widthOf(note) + groupNoteGap;
-        const int leftToNote = isHolder
-            ? widthOf(note.section(QStringLiteral(" \u00b7 "), 0, 0) + u" \u2026") + groupNoteGap
-            : std::min(wantedByNote, title.width() / 3);
+        if (isHolder) {
+            const QString separator = QStringLiteral(" \u00b7 ");
+            const QString count = note.section(separator, 0, 0);
+            m_painter.setPen(colors.text);
+            m_painter.drawText(title, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, count);
+            title.setRight(title.right() - widthOf(count) - wideRowMargin);
+
+            note = note.section(separator, 1);
+            if (widthOf(name) + groupNoteGap + widthOf(note) > title.width())
+                note.clear();
+        }
+
+        // A long name leaves the note a third of the room.
+        const int leftToNote = note.isEmpty() ? 0 : std::min(widthOf(note) + groupNoteGap, title.width() / 3);
 
         const QFont font = m_painter.font();
         m_painter.setFont(boldFont(font, !m_section.isPlain && !isHolder));
