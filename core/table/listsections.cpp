@@ -156,6 +156,40 @@ void ListSections::findRevealedRows()
     }
 }
 
+/// Each group has one row, and the first groups get the remaining rows for their locks. What the user has expanded or
+/// collapsed does not count, so that it changes no other group.
+void ListSections::shareRoom(const std::vector<ListSection*>& order)
+{
+    // Groups come and go, and the last one with room must not fold and unfold with them.
+    constexpr qsizetype marginToUnfold = 3;
+    const QSet<ListGroup> hadRoom = std::exchange(m_withRoom, {});
+    const bool wasShort = std::exchange(m_wasRoomShort, false);
+    if (!m_room)
+        return;
+
+    qsizetype spare = *m_room - m_firstRow - std::ssize(order);
+    for (ListSection* section : order) {
+        if (section->isPlain || (spare > 0 && m_recent.all().value(section->group).startsFolded))
+            continue;
+
+        const qsizetype rows = std::clamp<qsizetype>(section->lockRows, 1, ListSection::notableLocks + 1);
+        section->lacksRoom
+            = spare < rows || (wasShort && spare < rows + marginToUnfold && !hadRoom.contains(section->group));
+        if (section->lacksRoom) {
+            m_wasRoomShort = true;
+        } else {
+            m_withRoom += section->group;
+            spare -= rows;
+        }
+    }
+}
+
+bool ListSections::setRoom(qsizetype rows)
+{
+    m_wasRoomShort = m_wasRoomShort && m_room && rows <= *m_room;
+    return std::exchange(m_room, rows) != rows;
+}
+
 void ListSections::update()
 {
     const LockGrouper* grouper = m_view.grouper();
@@ -174,8 +208,12 @@ void ListSections::update()
     findPlainSections(sections);
     findRevealedRows();
 
+    const std::vector<ListSection*> order = sorted(sections);
+    if (grouper->grouping() == ListGrouping::LockGroup)
+        shareRoom(order);
+
     m_indexByNumber.reserve(sections.size());
-    for (const std::vector<ListSection*> order = sorted(sections); ListSection * section : order)
+    for (ListSection* section : order)
         append(std::move(*section));
 }
 
@@ -214,7 +252,8 @@ void ListSections::chooseLocks(ListSection& section) const
 
     const bool isFiltered = !m_view.filter().isEmpty();
     const bool isHolder = section.group.isHolder();
-    section.isExpanded = m_expanded.value(section.group, isFiltered || !(isHolder || recent.startsFolded));
+    const bool startsFolded = isHolder || recent.startsFolded || section.lacksRoom;
+    section.isExpanded = m_expanded.value(section.group, isFiltered || !startsFolded);
 
     // One more lock takes no more room than the row that would stand for it.
     constexpr qsizetype mostUnshortened = ListSection::notableLocks + 1;
@@ -299,6 +338,7 @@ void ListSections::forgetExpansions()
 {
     m_expanded.clear();
     m_whole.clear();
+    m_wasRoomShort = false;
     m_revealed.clear();
 }
 

@@ -9,6 +9,7 @@
 #include <QVarLengthArray>
 
 #include <array>
+#include <optional>
 #include <vector>
 
 namespace lockscope {
@@ -27,6 +28,7 @@ struct ListSection {
     bool isPlain = false; ///< a lock with a name of its own, which cannot be expanded
     bool hasOwnRow = true; ///< false for a plain section that lists its lock
     bool isWhole = true; ///< false: it lists only the `picks`
+    bool lacksRoom = false; ///< its locks would push other groups off the screen
     bool hasRest = false; ///< its last row stands for the locks that it does not list
     QVarLengthArray<qsizetype, notableLocks + 1> picks {}; ///< rows of the LockView, ascending
 
@@ -63,8 +65,10 @@ public:
     /// A plain section among them keeps its own row when its lock is acquired, because the user has not chosen that
     /// hold.
     void setSelectedGroups(QSet<ListGroup> groups) { m_selected = std::move(groups); }
-    /// At first, holders and groups with brief holds are collapsed, unless there is a filter. Collapsing a group also
-    /// shortens it again.
+    /// How many rows fit on the screen; without it, any number. Returns whether that has changed.
+    bool setRoom(qsizetype rows);
+    /// At first, holders, groups with brief holds and groups that lack room are collapsed, unless there is a filter.
+    /// Collapsing a group also shortens it again.
     void setExpanded(const ListGroup& group, bool isExpanded);
     void listAll(const ListGroup& group); ///< expands it, and no longer shortens it
     /// Lists those of these locks that are in the view but have no row, until their group is collapsed. Returns whether
@@ -106,6 +110,7 @@ private:
     [[nodiscard]] Precedence precedenceOf(const ListSection& section) const;
     [[nodiscard]] std::vector<ListSection*> sorted(QList<ListSection>& sections) const;
     void findRevealedRows();
+    void shareRoom(const std::vector<ListSection*>& order);
     void chooseLocks(ListSection& section) const;
     void pickLocks(ListSection& section, qsizetype mostUnshortened, qsizetype shortenedTo) const;
 
@@ -124,6 +129,9 @@ private:
     QHash<LockId, ListGroup> m_revealed;
     QMultiHash<int, qsizetype> m_revealedRows; // of the view, by number
     QSet<ListGroup> m_crowded; // have had several keys, and keep their own row, so that it does not come and go
+    QSet<ListGroup> m_withRoom; // for their locks, at the last update
+    bool m_wasRoomShort = false;
+    std::optional<qsizetype> m_room;
     qsizetype m_firstRow = 0;
     qsizetype m_rowCount = 0;
     bool m_isGrouped = false;

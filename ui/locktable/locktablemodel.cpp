@@ -613,6 +613,16 @@ void LockTableModel::settle()
         d->changeStructure(true);
 }
 
+void LockTableModel::setRoom(int rows)
+{
+    if (!d->rows.sections().setRoom(rows) || d->arrangedGrouping() != ListGrouping::LockGroup)
+        return;
+
+    // Later, because the view calls this while it is laid out.
+    d->hasNewGroups = true;
+    d->structureTimer.start(structureInterval);
+}
+
 bool LockTableModel::isStill() const { return d->isStill; }
 
 void LockTableModel::setFrozen(bool frozen)

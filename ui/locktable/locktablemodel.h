@@ -39,6 +39,8 @@ public:
     void admitWaiting(const ListRows::Vacancies& vacancies, bool mayAppend);
     /// Puts all rows in their places now, even while they are still. Does nothing while frozen.
     void settle();
+    /// How many rows fit on the screen. Groups start collapsed if their locks would push other groups off it.
+    void setRoom(int rows);
 
     /// Holds values still, too: changes are taken in behind the rows, merged by lock. Time goes on, and a lock that
     /// ends is a ghost at once. A new filter or sort shows the present, and so does the end, at once.

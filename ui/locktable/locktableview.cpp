@@ -7,6 +7,7 @@
 #include "common/style/motion.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/shortening.h"
+#include "locks/verdict.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/evenrowheader.h"
 #include "locktable/familydelegate.h"
@@ -510,8 +511,23 @@ void LockTableView::selectGroup(const ListGroup& group)
 {
     selectionModel()->clear();
     d->model->settle();
-    if (const ListSection* section = d->model->rows().sections().sectionOf(group))
-        setCurrentIndex(d->model->index(int(section->row), d->firstColumn()));
+    const ListSections& sections = d->model->rows().sections();
+    if (sections.isGrouped()) {
+        if (const ListSection* section = sections.sectionOf(group))
+            setCurrentIndex(d->model->index(int(section->row), d->firstColumn()));
+        return;
+    }
+
+    QList<SharedLock> matches;
+    for (int row = d->pinnedCount(); row < sections.rowCount() && matches.size() <= selectionLimit; ++row) {
+        const LockRecord* lock = d->model->isGhost(row) ? nullptr : d->model->recordAt(row);
+        if (lock && !isPossible(*lock) && listGroupOf(*lock, ListGrouping::LockGroup) == group)
+            matches += SharedLock(*lock);
+    }
+    if (matches.size() > selectionLimit)
+        Q_EMIT selectionRefused(selectionLimit);
+    else if (!matches.isEmpty())
+        selectHolds(matches);
 }
 
 QModelIndex LockTableView::indexAt(const QPoint& point) const
@@ -822,6 +838,7 @@ void LockTableView::resizeEvent(QResizeEvent* event)
     QTableView::resizeEvent(event);
     if (event->size().width() != event->oldSize().width()) // a message can change the height by itself
         d->layout->fit();
+    d->model->setRoom(viewport()->height() / verticalHeader()->defaultSectionSize());
     d->visibleTimer.start();
 }
 

@@ -31,7 +31,8 @@ public:
     void selectLock(LockId id);
     /// Selects the rows of these locks, and remembers these very holds. The first one becomes current.
     void selectHolds(const QList<SharedLock>& holds);
-    void selectGroup(const ListGroup& group); ///< its own row, or that of its only lock; nothing if it has neither
+    /// Its own row, or that of its only lock. With a filter, its matching locks, except possible ones.
+    void selectGroup(const ListGroup& group);
     void deselectRow(int row); ///< the row does not remain current either
     /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected. The selection
     /// never passes between an own hold and another one, nor to or from a brief row.

@@ -356,7 +356,7 @@ void LocksPage::serveActivity(ActivityPane::Request request, const LockPlace& gr
     if (group.second.isEmpty())
         return;
 
-    m_parts.filter->setText({});
+    // The filter stays, so that no command reaches a lock that it excludes.
     setView(ListGrouping::LockGroup, false);
     m_parts.table->selectGroup({ ListGroup::Kind::Pattern, group.second, group.first });
     m_context.registry.action(request == Request::Release ? ActionId::ForceRelease : ActionId::ShowHolder)->trigger();

@@ -108,10 +108,10 @@ const ListSection* RowControl::currentGroup() const
     return rows.restAt(row) ? rows.restAt(row) : rows.groupAt(row);
 }
 
-/// Beside other selected rows, the card is that of the selection.
+/// Beside other selected rows, and for the rest of a group, the card is that of the selection.
 void RowControl::refreshGroup()
 {
-    const ListSection* section = currentGroup();
+    const ListSection* section = m_parts.table.model()->rows().groupAt(m_parts.table.view()->currentIndex().row());
     if (section && m_parts.table.view()->selectedHolds().rows().size() <= 1)
         m_parts.details.setGroup(m_parts.table.model()->groupRows().description(*section), groupSubject());
     else

@@ -117,6 +117,7 @@ private Q_SLOTS:
     void aHolderHasARowForEachState();
     void aLongGroupListsItsMostNotableLocks();
     void aGroupWithBriefHoldsStartsFolded();
+    void groupsFoldUntilAllOfThemFit();
     void recentGroupsStayWhileTheyAreFree();
     void atMostTwentyFreeLocksStay();
     void problemsComeBeforeWaitersAndNotes();
@@ -332,6 +333,37 @@ void ListRowsTest::aLongGroupListsItsMostNotableLocks()
     QCOMPARE(list.shown(), "job:*=6 job:6 job:1 job:2 job:5 +2 scheduler");
     list.rows.sections().listAll(groupNamed("job:*"));
     QCOMPARE(list.shown(), "job:*=6 job:6 job:1 job:2 job:3 job:4 job:5 scheduler");
+}
+
+void ListRowsTest::groupsFoldUntilAllOfThemFit()
+{
+    GroupedList list;
+    for (const char* prefix : { "cart:", "mail:", "shard:" })
+        list.add(prefix, 9);
+    const auto expanded = [&list] {
+        (void)list.shown();
+        QByteArray initials;
+        for (const ListSection& section : list.rows.sections().sections()) {
+            if (section.isExpanded && !section.isPlain)
+                initials += section.group.name.front();
+        }
+        return initials;
+    };
+    list.rows.sections().setRoom(11);
+    QCOMPARE(expanded(), "cm");
+    QCOMPARE(list.rows.count(), 11);
+
+    // A lock that comes and goes folds a group only once.
+    list.add("leader");
+    QCOMPARE(expanded(), "c");
+    list.remove("leader");
+    list.view.expireGhosts(SteadyTime() + std::chrono::minutes(1));
+    QCOMPARE(expanded(), "c");
+
+    list.rows.sections().setExpanded(groupNamed("shard:*"), true);
+    QCOMPARE(expanded(), "cs");
+    list.rows.sections().setRoom(16);
+    QCOMPARE(expanded(), "cms");
 }
 
 void ListRowsTest::aGroupWithBriefHoldsStartsFolded()

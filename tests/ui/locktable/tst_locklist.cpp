@@ -12,6 +12,7 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "table/distincttext.h"
+#include "trends/activitypane.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -183,6 +184,7 @@ private Q_SLOTS:
     void noColumnAppearsBesideGroups();
     void theKeyboardOpensAndReleasesGroups();
     void aSearchOrASelectionListsFoldedLocks();
+    void aFilteredGroupStandsForItsMatches();
     void theViewsTakeTurnsAndEarlierSettingsOpen();
     void holdersAreTheRowsOfTheReleaseDialog();
     void aProcessIsOneHolder();
@@ -451,8 +453,13 @@ void LockListTest::theKeyboardOpensAndReleasesGroups()
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
     ui.action(ActionId::ShowMonitor)->trigger();
+    const auto bottom = [&ui] { return ui.model->rowCount() * ui.view->rowHeight(0); };
+    QTRY_VERIFY_WITH_TIMEOUT(bottom() <= ui.view->viewport()->height(), listPatience);
+
+    // A higher window has room for the locks of every group.
+    ui.shell.resize(1280, 1300);
     constexpr int rows = 3 + 5 + 8 * 3;
-    QCOMPARE(ui.model->rowCount(), rows);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), rows, listPatience);
 
     // A group stands for all its locks, whether it lists them or not.
     ui.click(u"lock:order:*"_s);
@@ -474,6 +481,7 @@ void LockListTest::theKeyboardOpensAndReleasesGroups()
     for (int i = 0; i < 3; ++i)
         QTest::keyClick(ui.view, Qt::Key_Down);
     QCOMPARE(ui.releasedKeys().size(), 27);
+    QTRY_VERIFY2(card().contains(u"27 locks"), qPrintable(card()));
     QTest::keyClick(ui.view, Qt::Key_Return);
     QCOMPARE(ui.model->rowCount(), rows + 26);
     QCOMPARE(ui.releasedKeys().size(), 1);
@@ -512,6 +520,18 @@ void LockListTest::aSearchOrASelectionListsFoldedLocks()
     QCOMPARE(ui.view->selectedLocks().size(), 5);
     QCOMPARE(ui.model->rowCount(), 17 + 5);
     QVERIFY(listRowOf(*ui.model, u"34 more"_s) >= 0);
+}
+
+void LockListTest::aFilteredGroupStandsForItsMatches()
+{
+    const NineGroupsWindow ui;
+    QVERIFY(ui.settle());
+    ui.window.filterBar()->setText(u"shard:3"_s);
+    ui.action(ActionId::ShowHistory)->trigger();
+
+    Q_EMIT ui.window.findChild<ActivityPane*>()->requested(ActivityPane::Request::Release, { 0, "mutex:shard:*" });
+    QCOMPARE(ui.window.filterBar()->text(), u"shard:3"_s);
+    QCOMPARE(ui.view->selectedLocks().size(), 11);
 }
 
 void LockListTest::theViewsTakeTurnsAndEarlierSettingsOpen()
