@@ -14,8 +14,6 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostPolledRows = 5;
-/// More keys of one group that do not change are a cache, or settings.
-constexpr qsizetype mostPolledKeysOfGroup = 15;
 /// A client that waits pauses between its requests, whereas a cache is read for every piece of work.
 constexpr double fastestWaitingRate = 50;
 
@@ -45,14 +43,14 @@ void choosePolledKeys(ProblemReport& report, const TraceReport* trace, const Loc
 
     std::vector<PolledCandidate> candidates;
     QSet<LockPlace> seen; // the masters of a Redlock have the same keys
-    QHash<LockPlace, qsizetype> sizes;
+    QHash<LockPlace, size_t> sizes;
     for (const PolledKey& key : trace->polledKeys) {
         if ((query && query->fit(key.key) == NameFit::None) || seen.contains({ key.database, key.key }))
             continue;
         seen.insert({ key.database, key.key });
         const LockPlace group(key.database, groupPatternOf(key.key));
         ++sizes[group];
-        if (key.wasRead)
+        if (key.wasRead && !key.isCacheRead)
             candidates.push_back({ &key, group });
     }
     std::erase_if(candidates,

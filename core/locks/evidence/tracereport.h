@@ -179,7 +179,11 @@ struct PolledKey {
     qint64 oldestMemberMs = -1; ///< the age of the oldest time in a sample of its members; -1 if there is none
     qint64 unchangedMs = 0; ///< a lower bound
     bool wasRead = false; ///< false: the key may not exist, and only counts towards the size of its group
+    bool isCacheRead = false; ///< many similar keys are read about as often, so it also only counts towards that size
 };
+
+/// More keys of one group that do not change are a cache, or settings.
+inline constexpr size_t mostPolledKeysOfGroup = 15;
 
 /// Totals over all traced keys of one lock group, including those that TraceReport::locks omits.
 struct TracedGroup {

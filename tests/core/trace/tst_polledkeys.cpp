@@ -103,6 +103,7 @@ private Q_SLOTS:
     void missingExpiringAndOwnKeysAreLeftOut();
     void rowsFollowTheirKindAndTtl();
     void largeGroupsAreLeftOutUnlessANameNarrowsThem();
+    void aCacheThatIsReadAtRandomGetsNoRows();
     void markedKeysAreLeftOut();
     void onlyObservedHarmReplacesTheRows();
     void hotKeysDisplaceNoStuckKey();
@@ -283,6 +284,26 @@ void PolledKeysTest::largeGroupsAreLeftOutUnlessANameNarrowsThem()
         const LockQuery name("weekly-invoice-107", LockQuery::Kind::Name);
         QCOMPARE(capture.keys(&name), "weeklyInvoice:107");
     }
+}
+
+void PolledKeysTest::aCacheThatIsReadAtRandomGetsNoRows()
+{
+    PollCapture capture;
+    capture.repeat([&](int round) {
+        // Thirty keys are read twice, and two others four times.
+        if (round < 30) {
+            capture.ask({ "GET", "product:" + QByteArray::number(100 + round) });
+            capture.ask({ "GET", "product:" + QByteArray::number(100 + round) });
+        }
+        if (round % 10 == 0) {
+            capture.ask({ "GET", "product:201" });
+            capture.ask({ "GET", "product:202" });
+            capture.ask({ "GET", "import" });
+            capture.ask({ "EXISTS", "product:301" });
+        }
+        capture.ask({ "GET", "product:302" });
+    });
+    QCOMPARE(capture.keys(), "product:301 import product:302");
 }
 
 void PolledKeysTest::markedKeysAreLeftOut()
