@@ -22,9 +22,11 @@ struct PolledWords {
 QString polledRequestText(const PolledKey& key)
 {
     const QString command = QString::fromLatin1(key.command);
-    if (key.kind == PollKind::RefusedWrite)
+    // The server never refuses GETSET, which here writes the same value again.
+    const bool rewrites = key.command == "GETSET";
+    if (key.kind == PollKind::RefusedWrite && !rewrites)
         return PolledWords::tr("%1 refused", "a command").arg(command);
-    return key.kind == PollKind::NoEffect ? PolledWords::tr("%1 without an effect").arg(command) : command;
+    return key.kind == PollKind::NoEffect || rewrites ? PolledWords::tr("%1 without an effect").arg(command) : command;
 }
 
 QString polledClientsText(const PolledKey& key)

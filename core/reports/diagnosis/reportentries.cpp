@@ -124,6 +124,12 @@ CardContext DiagnosisEntryWriter::contextOf(const FactSheet* sheet, FactDetail d
             evidence.append(factEvidence(line.part, line.text, true));
     }
 
+    // The key's row names the clients that the sheet calls unknown.
+    const auto isItsRow
+        = [sheet](const PolledKey& row) { return row.database == sheet->database && row.key == sheet->key; };
+    if (factText(*sheet, FactPart::Clients).isEmpty() && std::ranges::any_of(m_incident.diagnosis.polledKeys, isItsRow))
+        evidence.removeIf([](const CardEvidence& line) { return line.topic == EvidenceTopic::ClientCommands; });
+
     const auto isShown = [this](const CardEvidence& line) { return m_isFull || line.isDecisive; };
     if (const auto first = std::ranges::find_if(evidence, isShown); namesKey && first != evidence.end())
         first->text = EntryText::tr("%1: %2").arg(displayText(sheet->key), first->text);

@@ -12,6 +12,7 @@
 #include "problems/incidenttracker.h"
 #include "problems/observationperiod.h"
 #include "problems/problemtally.h"
+#include "reports/diagnosis/polledreport.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/diagnosisreport.h"
 #include "reports/timeline/timelinenotes.h"
@@ -449,6 +450,8 @@ void GroupResultsTest::polledKeysAreFactsInEveryFormat()
         { .key = QByteArray("session:") + resultToken, .command = "GET", .perSecond = 1, .clients = { worker } },
     };
     QCOMPARE(incident.outcome().exitCode(), 0);
+    const PolledKey swapped { .key = "flag", .kind = PollKind::RefusedWrite, .command = "GETSET", .perSecond = 1 };
+    QVERIFY(polledKeyText(swapped).startsWith(u"flag: GETSET without an effect"));
 
     const NotedDiagnosis noted = TimelineNotes().addDiagnosis(incident, 1, 2);
     QCOMPARE(noted.polled.size(), 2);
@@ -463,6 +466,12 @@ void GroupResultsTest::polledKeysAreFactsInEveryFormat()
                 && !report.contains("No lock activity"),
             report.constData());
     }
+
+    incident.answer = std::make_shared<QueryAnswer>(QueryAnswer {
+        .query = LockQuery::ofArgument("active"), .matches = { { .key = "mq:active", .exists = true } } });
+    incident.facts = { { .key = "mq:active" } };
+    const QString named = incidentToText(incident, true);
+    QVERIFY2(!named.contains(u"no trace has followed"), qPrintable(named));
 }
 
 void GroupResultsTest::theBareGroupIsNoPatternAndAnswersNoName()
