@@ -37,6 +37,24 @@ AgeDoubt idleDoubtOfRead(
             facts.uptimeSeconds });
 }
 
+/// The writes of an undo, with arguments enough for a check of permissions.
+QList<QByteArrayList> undoCommandsOf(const LockInspection& seen)
+{
+    const bool returnsByMember = seen.members && (seen.family == FamilyId::None || seen.isMarkedCollection);
+    if (!returnsByMember)
+        return { QByteArrayList { "RESTORE", seen.key, "0", "v" } };
+
+    QList<QByteArrayList> commands;
+    if (seen.ttlMs >= 0)
+        commands.append(QByteArrayList { "PEXPIRE", seen.key, "1" });
+    const KeyType type = seen.members->type;
+    if (type == KeyType::Hash || type == KeyType::SortedSet)
+        commands.append(QByteArrayList { type == KeyType::Hash ? "HSET" : "ZADD", seen.key, "1", "m" });
+    else
+        commands.append(QByteArrayList { type == KeyType::Set ? "SADD" : "RPUSH", seen.key, "m" });
+    return commands;
+}
+
 class ImpactReader : public std::enable_shared_from_this<ImpactReader> {
 public:
     ImpactReader(Connection& connection, const Clock& clock, const FamilyRegistry& registry,
@@ -186,26 +204,31 @@ void ImpactReader::probeScripts()
 /// Since Redis 7, a script can check a permission without running the command.
 void ImpactReader::probeRestoreRight()
 {
-    ++m_awaited;
-    const QByteArray script = "return redis.acl_check_cmd('RESTORE', KEYS[1], '0', 'v') and 0 or 1";
-    m_connection.send(
-        { "EVAL", script, "1", m_impact.seen.key }, [self = shared_from_this()](const Result<ReplyView>& reply) {
-            if (reply && reply->toInteger() == 1)
-                self->m_impact.isRestoreDenied = true;
-            self->answered();
-        });
+    const QByteArray script = "return redis.acl_check_cmd(unpack(ARGV)) and 0 or 1";
+    for (const QList<QByteArrayList> commands = undoCommandsOf(m_impact.seen);
+         const QByteArrayList& command : commands) {
+        ++m_awaited;
+        m_connection.send(Command(QByteArrayList { "EVAL", script, "1", m_impact.seen.key } + command),
+            [self = shared_from_this(), name = command.constFirst()](const Result<ReplyView>& reply) {
+                if (reply && reply->toInteger() == 1)
+                    self->m_impact.deniedUndoCommand = name;
+                self->answered();
+            });
+    }
 }
 
 void ImpactReader::askRestoreRight(const QByteArray& user)
 {
-    ++m_awaited;
-    const QByteArrayList command { "RESTORE", m_impact.seen.key, "0", "v" };
-    m_connection.send(Command(QByteArrayList { "ACL", "DRYRUN", user } + command),
-        [self = shared_from_this(), command](const Result<ReplyView>& reply) {
-            if (reply && reply->hasBytes() && !rightMissing(command, reply->bytes()).isEmpty())
-                self->m_impact.isRestoreDenied = true;
-            self->answered();
-        });
+    for (const QList<QByteArrayList> commands = undoCommandsOf(m_impact.seen);
+         const QByteArrayList& command : commands) {
+        ++m_awaited;
+        m_connection.send(Command(QByteArrayList { "ACL", "DRYRUN", user } + command),
+            [self = shared_from_this(), command](const Result<ReplyView>& reply) {
+                if (reply && reply->hasBytes() && !rightMissing(command, reply->bytes()).isEmpty())
+                    self->m_impact.deniedUndoCommand = command.constFirst();
+                self->answered();
+            });
+    }
 }
 
 void ImpactReader::askTransactionRights(const QByteArray& user)

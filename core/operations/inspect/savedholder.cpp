@@ -53,6 +53,10 @@ else
         if has(ARGV[i]) then return 0 end
     end
 end
+-- A script is not rolled back, so a denied PEXPIRE must fail before the members return without their TTL.
+local left = redis.call('PTTL', key)
+local setsTtl = ARGV[6] ~= '-1' and (found == 'none' or (left >= 0 and left < ttl))
+if setsTtl then redis.call('PEXPIRE', key, math.max(left, 1)) end
 -- A list's member returns to its place: the list is appended anew, which keeps its TTL, and the old copy is removed.
 if kind == 'list' and found ~= 'none' and ARGV[9] ~= '' then
     local old, merged, at = names(), {}, 1
@@ -72,7 +76,7 @@ if kind == 'list' and found ~= 'none' and ARGV[9] ~= '' then
     for _, name in ipairs(old) do redis.call('LREM', key, 1, name) end
     last = 0
 end
--- A script is not rolled back, so a denied HPEXPIRE must fail while the field does not exist yet.
+-- Likewise, a denied HPEXPIRE must fail while the field does not exist yet.
 for i = 8, last, 3 do
     if ARGV[i + 2] ~= '-1' then redis.call('HPEXPIRE', key, ARGV[i + 2], 'FIELDS', 1, ARGV[i]) end
 end
@@ -86,10 +90,7 @@ for i = 8, last, 3 do
         call({set = 'SADD', list = 'RPUSH'}, ARGV[i])
     end
 end
-local left = redis.call('PTTL', key)
-if ARGV[6] ~= '-1' and (found == 'none' or (left >= 0 and left < ttl)) then
-    redis.call('PEXPIRE', key, found == 'none' and ARGV[6] or ARGV[5])
-end
+if setsTtl then redis.call('PEXPIRE', key, found == 'none' and ARGV[6] or ARGV[5]) end
 return 1
 )";
 

@@ -492,7 +492,7 @@ struct ReleaseImpact {
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
     AgeDoubt idleDoubt = AgeDoubt::Unchecked; ///< why `seen.idleSeconds` may exceed the age of the hold
     bool isUsedAsLock = false; ///< a watch or a trace has seen clients use the key as a lock
-    bool isRestoreDenied = false; ///< this user is known to lack RESTORE, which an undo needs
+    QByteArray deniedUndoCommand {}; ///< one that an undo needs, and that this user is known to lack
 };
 
 } // namespace lockscope

@@ -53,6 +53,14 @@ Error unsavableDataError(OldValueState value)
     return dataLossError(why);
 }
 
+QString deniedUndoObstacle(const ReleaseImpact* facts)
+{
+    if (!facts || facts->deniedUndoCommand.isEmpty())
+        return {};
+    return QCoreApplication::translate("lockscope::Restore", "an undo needs %1, which is not permitted")
+        .arg(QString::fromLatin1(facts->deniedUndoCommand));
+}
+
 std::optional<Error> missingUndoError(LockAct act, const LockInspection& key, const ReleaseImpact* facts)
 {
     if (act == LockAct::AddTtl || act == LockAct::Shorten)
@@ -60,9 +68,8 @@ std::optional<Error> missingUndoError(LockAct act, const LockInspection& key, co
             QCoreApplication::translate("lockscope::Restore", "its value cannot be restored after it expires"));
 
     // The holder of a hash or a set is put back without RESTORE.
-    if (removesValue(act) && key.type == "string" && facts && facts->isRestoreDenied)
-        return dataLossError(
-            QCoreApplication::translate("lockscope::Restore", "an undo needs RESTORE, which is not permitted"));
+    if (removesValue(act) && key.type == "string" && facts && !facts->deniedUndoCommand.isEmpty())
+        return dataLossError(deniedUndoObstacle(facts));
     return std::nullopt;
 }
 

@@ -9,6 +9,8 @@ namespace lockscope {
 /// Why `restore` could not bring back a lock of this family that was released with such an old value, for people;
 /// empty: it could. An unknown family counts as the plain one.
 [[nodiscard]] QString restoreObstacle(FamilyId family, OldValueState value);
+/// The same if this user lacks a permission for the undo. `facts` may be null.
+[[nodiscard]] QString deniedUndoObstacle(const ReleaseImpact* facts);
 /// The refusal to release a key that may be data and whose value was not saved, without a typed confirmation.
 [[nodiscard]] Error unsavableDataError(OldValueState value);
 /// The same refusal if the value can be read, but no undo would bring it back. `facts` may be null.

@@ -392,7 +392,9 @@ QString ReleasePlanner::cautionFor(const ReleaseCandidate& candidate, ReleaseCau
     QString why;
     if (caution == ReleaseCaution::MayBeNoLock)
         why = doubtOf(candidate);
-    else if (m_act.act == LockAct::Release && !candidate.members)
+    else if (candidate.members)
+        why = deniedUndoObstacle(serverFacts(candidate));
+    else if (m_act.act == LockAct::Release)
         why = restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
 
     // The forecast comes last, because it costs the most and few locks need it.
