@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/urlpasswords.h"
 #include "families/model/elements.h"
 #include "families/model/membertime.h"
 #include "families/model/valuekind.h"
@@ -10,6 +11,7 @@
 #include "locks/names/secretname.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -31,6 +33,31 @@ struct MemberView {
     std::optional<qint64> timeMs {};
 };
 
+/// Also `pass` and `db_pass`, which mean other things in the name of a key.
+bool fieldNamesCredential(const QByteArray& field)
+{
+    return namesCredential(field) || isPasswordParameter(field.split('_').constLast().toStdString());
+}
+
+/// Masks the credentials inside a member: in URLs, and in the fields of JSON, which may be cut off.
+QByteArray withoutInnerSecrets(const QByteArray& bytes)
+{
+    static const QRegularExpression jsonField(
+        QStringLiteral(R"re("([^"\\]{1,64}+)"\s*+:\s*+(?|"((?:[^"\\]++|\\.?)++)|(-?\d++)))re"));
+
+    // Latin-1 keeps the offsets of the bytes.
+    const QString text = QString::fromLatin1(bytes);
+    QByteArray masked;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch& field : jsonField.globalMatch(text)) {
+        if (!fieldNamesCredential(field.captured(1).toLatin1()))
+            continue;
+        masked.append(bytes.sliced(copied, field.capturedStart(2) - copied)).append(passwordMask);
+        copied = field.capturedEnd(2);
+    }
+    return withMaskedUrls(masked.append(bytes.sliced(copied)));
+}
+
 MemberView viewOfMember(const KeyMembers& members, const KeyElement& member)
 {
     // The holders of a lock are tokens, even if the locked resource is a session.
@@ -44,8 +71,8 @@ MemberView viewOfMember(const KeyMembers& members, const KeyElement& member)
         const ValueKind name = valueSenseOf(member.name).kind;
         const bool hasDigit = std::ranges::any_of(member.name, [](char c) { return c >= '0' && c <= '9'; });
         view.showsName = !isSecretKey || (!hasDigit && (name == ValueKind::Word || name == ValueKind::State));
-        const bool isPlainTime = view.timeMs && !isCredentialKey && !namesCredential(member.name);
-        view.showsDetail = isPlainTime || (!isSecretKey && !mayNameSecret(member.name));
+        const bool isCredential = isCredentialKey || fieldNamesCredential(member.name);
+        view.showsDetail = !isCredential && (view.timeMs || (!isSecretKey && !mayNameSecret(member.name)));
     } else {
         view.showsDetail = view.showsName;
     }
@@ -66,7 +93,7 @@ QString memberText(const KeyMembers& members, const KeyElement& member, Millisec
     const auto shown = [](bool isShown, const QByteArray& bytes) {
         if (!isShown)
             return MemberWords::tr("[masked]");
-        return bytes.isEmpty() ? QStringLiteral("\"\"") : displayText(bytes, longestMemberText);
+        return bytes.isEmpty() ? QStringLiteral("\"\"") : displayText(withoutInnerSecrets(bytes), longestMemberText);
     };
 
     QStringList parts { shown(view.showsName, member.name) };
@@ -84,7 +111,7 @@ void writeMember(JsonWriter& json, const KeyMembers& members, const KeyElement& 
     const MemberView view = viewOfMember(members, member);
     const auto writeBytes = [&json](QByteArrayView field, bool isShown, const QByteArray& bytes) {
         if (isShown)
-            json.bytes(field, bytes.left(maximumTokenBytes));
+            json.bytes(field, withoutInnerSecrets(bytes).left(maximumTokenBytes));
         else
             json.field(field, std::nullopt);
     };
@@ -95,7 +122,9 @@ void writeMember(JsonWriter& json, const KeyMembers& members, const KeyElement& 
     json.field("score", hasScore && std::isfinite(member.score) ? std::optional(member.score) : std::nullopt);
     json.timeField("time", view.timeMs);
     json.field("age_ms", view.timeMs.transform([&members](qint64 timeMs) { return members.serverMs - timeMs; }));
-    json.field("masked", !view.showsName || !view.showsDetail);
+    const bool hasInnerSecret
+        = withoutInnerSecrets(member.name) != member.name || withoutInnerSecrets(member.value) != member.value;
+    json.field("masked", !view.showsName || !view.showsDetail || hasInnerSecret);
     json.field("truncated", std::max(member.name.size(), member.value.size()) > maximumTokenBytes);
 }
 

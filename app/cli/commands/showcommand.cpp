@@ -147,11 +147,18 @@ QString decodedTokenText(const LockInspection& seen)
     return ownerHintsText(withJobName(decoded, jobNameOf(seen.owner)));
 }
 
+/// Rows of such holders would only repeat the members, even masked ones.
+bool areHoldersShownAsMembers(const LockInspection& seen)
+{
+    return seen.members && seen.members->size == seen.members->elements.size() && seen.family != FamilyId::None
+        && FamilyRegistry::instance().family(seen.family).isPlainCollection();
+}
+
 /// The card names only a single holder, and has no fingerprint.
 QList<CardLine> holderAndTokenLines(const LockInspection& seen, bool isShort)
 {
     QList<CardLine> lines;
-    if (seen.holders.size() > 1) {
+    if (seen.holders.size() > 1 && !(isShort && areHoldersShownAsMembers(seen))) {
         const LockRecord record = recordOf(seen);
         for (const LockHolder& holder : seen.holders) {
             lines.append({ cardFactLabel(CardFact::Holder), holderText(holder, holdAgeOf(record, holder, seen.at)) });

@@ -135,6 +135,11 @@ QString previewOfLock(const ReleaseReview& review, const TerminalStyle& style)
     QString text = previewHeading(review) + u'\n';
     text += previewRow(Cli::tr("Problem"), previewedProblem(candidate, card), style, card.tone);
     text += candidate.members ? previewedMembersText(candidate) : previewedHolderRows(review, described, style);
+    // The holders share one row, which cannot tell the dead ones from a live one.
+    if (!candidate.members && candidate.found.hasMixedAges) {
+        for (const QList<CardLine> lines = memberLines(candidate.found); const CardLine& line : lines)
+            text += previewRow(line.label, line.text, style);
+    }
     if (isKnownFact(card.fact(CardFact::Waiters)))
         text += previewRow(cardFactLabel(CardFact::Waiters), cardWaitersText(card), style);
     return text + previewedAgeRow(review, described, style);

@@ -54,12 +54,6 @@ UrlSecret userInfoSecret(std::string_view url)
     return isPort || later == noUrlPosition ? UrlSecret() : UrlSecret { colon + 1, later };
 }
 
-bool isPasswordParameter(std::string_view name)
-{
-    const QByteArray lower = QByteArray(name.data(), qsizetype(name.size())).toLower();
-    return lower.endsWith("password") || lower == "passwd" || lower == "pwd" || lower == "pass";
-}
-
 std::vector<UrlSecret> secretsOfUrl(std::string_view url)
 {
     std::vector<UrlSecret> secrets { userInfoSecret(url) };
@@ -101,6 +95,12 @@ QByteArray withMaskedUrls(QByteArrayView bytes, MaskLength length)
         begin = next;
     }
     return masked.append(bytes.sliced(qsizetype(copied)));
+}
+
+bool isPasswordParameter(std::string_view name)
+{
+    const QByteArray lower = QByteArray(name.data(), qsizetype(name.size())).toLower();
+    return lower.endsWith("password") || lower == "passwd" || lower == "pwd" || lower == "pass";
 }
 
 } // namespace lockscope

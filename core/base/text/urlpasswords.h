@@ -3,6 +3,8 @@
 
 #include <QByteArray>
 
+#include <string_view>
+
 namespace lockscope {
 
 /// What stands in place of a password.
@@ -17,6 +19,9 @@ enum class MaskLength : quint8 {
 /// in place of the user, and `password=` parameters. All other bytes stay. Takes linear time; thread-safe.
 /// withoutSecrets() is for addresses that an operator typed, and masks far more eagerly.
 [[nodiscard]] QByteArray withMaskedUrls(QByteArrayView bytes, MaskLength length = MaskLength::Fixed);
+
+/// Whether a parameter or field of this name has a password. Thread-safe.
+[[nodiscard]] bool isPasswordParameter(std::string_view name);
 
 /// Whether the bytes contain `://`, also as JSON may escape it. Fast.
 [[nodiscard]] bool containsUrl(QByteArrayView bytes);

@@ -56,6 +56,11 @@ private Q_SLOTS:
     void aChangedCollectionIsLeftAlone();
     void unattendedReleasesNeedAMarkAndEachMember();
     void largeCollectionsAreNotReleased();
+    void showMasksSecretsInsideMembers();
+    void theShortCardListsEachMemberOnce();
+    void thePreviewOfASemaphoreHasMixedAges();
+    void aDeniedUndoIsAnnouncedAndWritesNothing_data();
+    void aDeniedUndoIsAnnouncedAndWritesNothing();
     void membersStayOutOfNotesAndReports();
     void namedKeysFollowTheCluster();
 
@@ -512,6 +517,77 @@ void CliWholeHoldTest::largeCollectionsAreNotReleased()
     QCOMPARE(ask("RPOP slots"), "m33");
     QCOMPARE(release("slots --expect-token m1").status, 0);
     QCOMPARE(ask("LLEN slots"), "31");
+}
+
+void CliWholeHoldTest::showMasksSecretsInsideMembers()
+{
+    ask("HSET account:7 db_pass hunter2 dsn postgres://app:hunter2@db/shop");
+    m_cli->ask({ "RPUSH", "jobs", "{\"to\":\"ann\",\"args\":{\"password\":\"a\\\"hunter2\"},\"id\":7}" });
+    for (const QByteArray& key : QByteArrayList { "account:7", "jobs" }) {
+        for (const char* command : { "show ", "show --json ", "force-release --any-token --dry-run " }) {
+            const QByteArray text = run(command + key).out;
+            QVERIFY2(text.contains(key) && !text.contains("hunter2"), text.constData());
+        }
+    }
+
+    const QJsonObject job = shownMembers("jobs").at(0).toObject();
+    QCOMPARE(job.value(u"name").toString(), u"{\"to\":\"ann\",\"args\":{\"password\":\"***\"},\"id\":7}"_s);
+    QVERIFY(job.value(u"masked").toBool());
+}
+
+void CliWholeHoldTest::theShortCardListsEachMemberOnce()
+{
+    ask("SADD tenant:7 msg_a msg_b");
+    QCOMPARE(run("families --mark tenant:7 lock").status, 0);
+    PseudoTerminal terminal(200, 50);
+    const auto process = terminal.start(cliPath(), wholeHoldWords("show tenant:7"), m_cli->environment());
+    QVERIFY(terminal.waitFor("diagnose tenant:7"));
+    QCOMPARE(terminal.output().count("msg_b"), 1);
+    QCOMPARE(CliFixture::finish(*process).status, 0);
+}
+
+void CliWholeHoldTest::thePreviewOfASemaphoreHasMixedAges()
+{
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    ask("ZADD semaphore:x " + QByteArray::number(now - 90'000) + " w1 " + QByteArray::number(now) + " w2");
+    PseudoTerminal terminal(200, 50);
+    const auto process
+        = terminal.start(cliPath(), wholeHoldWords("force-release semaphore:x --reason test"), m_cli->environment());
+    QVERIFY(terminal.waitFor("Type "));
+    QVERIFY2(terminal.output().contains("(1 d 01 h ago)"), terminal.output().constData());
+    terminal.type("no\n");
+    QCOMPARE(CliFixture::finish(*process).status, 1);
+}
+
+void CliWholeHoldTest::aDeniedUndoIsAnnouncedAndWritesNothing_data()
+{
+    QTest::addColumn<QByteArray>("command");
+    QTest::addColumn<QByteArray>("check");
+    QTest::newRow("members") << "RPUSH"_ba
+                             << "+acl"_ba;
+    QTest::newRow("TTL") << "PEXPIRE"_ba
+                         << "+acl"_ba;
+    QTest::newRow("checked by a script") << "RPUSH"_ba
+                                         << "-acl"_ba;
+}
+
+void CliWholeHoldTest::aDeniedUndoIsAnnouncedAndWritesNothing()
+{
+    QFETCH(QByteArray, command);
+    QFETCH(QByteArray, check);
+    const bool canCheckRights = ask("ACL DRYRUN default PING") == "OK"; // since Redis 7
+    ask("RPUSH slots a");
+    ask("EXPIRE slots 6000");
+    QCOMPARE(run("families --mark slots lock").status, 0);
+    QCOMPARE(ask("ACL SETUSER default -" + command + ' ' + check), "OK");
+
+    const QByteArray warning = "an undo needs " + command;
+    const CliResult released = run("force-release slots --any-token --yes --reason test --watch-after 0");
+    QCOMPARE(released.status, 0);
+    QVERIFY2(!canCheckRights || released.err.contains(warning), released.err.constData());
+
+    QCOMPARE(run("restore --yes 1").status, 3);
+    QCOMPARE(ask("EXISTS slots"), "0");
 }
 
 void CliWholeHoldTest::membersStayOutOfNotesAndReports()
