@@ -48,19 +48,43 @@ bool deliversQueuedJob(const ProgramStep& step)
     return step.isBlocking() && step.name().startsWith('B') && step.hasSucceeded() && !step.hasNilReply();
 }
 
-// A heartbeat writes each time, whereas a poll mostly finds nothing.
+bool asksQueueForJob(const ProgramStep& step)
+{
+    return step.isBlocking() ? !step.name().endsWith("SUBSCRIBE")
+                             : step.name().contains("POP") || step.name() == "LMOVE";
+}
+
+/// The commands that brought the run a job, and that it sent again after its release.
+ProgramSteps repeatedJobFetches(const ProgramTrace& run, const ProgramHold& hold)
+{
+    const ProgramTrace later = run.between(hold.releasedAt());
+    return itemsWhere(hold.earlier, [&later](const ProgramStep& step) {
+        return asksQueueForJob(step) && step.hasSucceeded() && !step.hasNilReply() && later.find(step.shape) != nullptr;
+    });
+}
+
+// A heartbeat writes each time, whereas a poll mostly finds nothing. Where the job's own queue is known, other polls
+// do not count, because another thread may send them during the work.
 QSet<QByteArray> idleShapesOfRun(const ProgramTrace& run, const ProgramHold& hold)
 {
+    const ProgramSteps fetches = repeatedJobFetches(run, hold);
+    const auto mayEndJob = [&](const ProgramStep& step) {
+        const auto sharesQueue = [&step](const ProgramStep& fetch) {
+            // A worker may vary the order of its queues, and with it the shape.
+            const auto isNamed = [&step](const ProgramKey& queue) { return step.words().contains(queue.name); };
+            return step.shape == fetch.shape || (asksQueueForJob(step) && std::ranges::any_of(fetch.keys, isNamed));
+        };
+        return fetches.isEmpty() || step.names(hold.key) || std::ranges::any_of(fetches, sharesQueue);
+    };
+
     QSet<QByteArray> shapes;
     for (const ProgramStep& step : hold.earlier) {
-        const bool fetches = step.isBlocking() ? !step.name().endsWith("SUBSCRIBE")
-                                               : step.name().contains("POP") || step.name() == "LMOVE";
-        if (fetches || (!step.keys.isEmpty() && !step.hasWritten()))
+        if ((asksQueueForJob(step) || (!step.keys.isEmpty() && !step.hasWritten())) && mayEndJob(step))
             shapes.insert(step.shape);
     }
     for (const ProgramStep& step : run.steps) {
         const bool takesNextLock = step.isConditional && !step.names(hold.key) && !step.acquiredKeys().isEmpty();
-        if (step.sentAt() > hold.releasedAt() && (takesNextLock || step.isBlocking()))
+        if (step.sentAt() > hold.releasedAt() && (takesNextLock || (step.isBlocking() && mayEndJob(step))))
             shapes.insert(step.shape);
     }
     return shapes;

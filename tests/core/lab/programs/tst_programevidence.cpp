@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/holderroutine.h"
 #include "lab/programs/programchecks.h"
 #include "lab/programs/programevidence.h"
 
@@ -16,6 +17,7 @@ private Q_SLOTS:
     void aTtlOfCenturiesHasNotExpired();
     void renewingAnotherLockIsNotWork();
     void aFixMentionsOnlyWhatApplies();
+    void onlyTheJobsOwnQueueEndsAJob();
 };
 
 void ProgramEvidenceTest::timesAreFoundInValues()
@@ -105,6 +107,40 @@ void ProgramEvidenceTest::aFixMentionsOnlyWhatApplies()
     QVERIFY(fixFor("export").contains(u"not meant as a lock"));
     QVERIFY(!fixFor("lock:export").contains(u"not meant as a lock"));
     QVERIFY(!fixFor("export").contains(u"quorum"));
+}
+
+void ProgramEvidenceTest::onlyTheJobsOwnQueueEndsAJob()
+{
+    ProgramStepReader reader(QSet<QByteArray> { "SET", "DEL" });
+    SteadyTime now = steadyNow();
+    const auto step = [&](const QByteArray& command, const QByteArray& reply = {}) {
+        ProgramStep made = reader.read(0, command.split(' '));
+        now += 1ms;
+        made.commands.back()->sentAt = now;
+        made.commands.back()->reply = reply;
+        made.before = made.after = KeySnapshot { {}, now, now };
+        return made;
+    };
+    const auto idleShapesOf = [&](const QByteArray& fetch, const QByteArray& afterRelease) {
+        const SnapshotKey held { 0, "job", "string", 60'000, 60'000, { "me" }, 0, "me" };
+        ProgramTrace run;
+        run.steps = { step("BRPOP control 1", "*-1"), step("LLEN jobs", ":1"), step("BRPOP low jobs 1", "*-1"),
+            step(fetch, "*2") };
+        run.steps += step("SET job me NX", "+OK");
+        run.steps.last().after.keys.append(held);
+        run.steps += step("DEL job", ":1");
+        run.steps.last().before.keys.append(held);
+        run.steps += step("BRPOP control 1");
+        run.steps += step(afterRelease);
+        const ProgramKey key { 0, "job" };
+        return HolderRoutine::of(run, run, key, ProgramWork(run, run, key)).idleShapes;
+    };
+
+    for (const char* const fetch : { "BRPOP jobs 1", "RPOP jobs" })
+        QCOMPARE(idleShapesOf(fetch, fetch), (QSet<QByteArray> { step(fetch).shape, step("BRPOP low jobs 1").shape }));
+
+    // This worker waits by asking for the length of its queue.
+    QVERIFY(idleShapesOf("RPOP jobs", "LLEN jobs").contains(step("LLEN jobs").shape));
 }
 
 QTEST_GUILESS_MAIN(ProgramEvidenceTest)
