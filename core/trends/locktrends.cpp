@@ -388,15 +388,6 @@ void LockTrends::setHolds(const QHash<LockPlace, GroupHolds>& holds)
         group.holds = holds.value(group.place);
 }
 
-qsizetype LockTrends::totalsSpan() const
-{
-    for (const qsizetype span : { 60, 120, 180, 300, 420, 600 }) {
-        if (qsizetype(m_totals.size()) <= span)
-            return span;
-    }
-    return mostSeconds;
-}
-
 std::optional<double> LockTrends::currentRate() const
 {
     if (!m_isCounting)

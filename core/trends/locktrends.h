@@ -90,8 +90,6 @@ public:
     /// group. One that was used at most once, and has no held lock or problem, also makes room for a new one.
     [[nodiscard]] const std::vector<GroupTrend>& groups() const { return m_groups; }
     [[nodiscard]] const std::deque<DeploymentSecond>& totals() const { return m_totals; } ///< the oldest first
-    /// The number of seconds worth showing of totals(): from one minute to `mostSeconds`.
-    [[nodiscard]] qsizetype totalsSpan() const;
     /// Acquisitions of all locks per second. Rare ones are averaged over a longer time. Empty while nothing is counted.
     [[nodiscard]] std::optional<double> currentRate() const;
     /// As GroupTrend::quietSinceMs, for all locks. A pause that a long hold explains does not count.

@@ -143,7 +143,8 @@ void Guide::showLock(LockId id)
 LockId Guide::nextHold(const std::vector<SharedLock>& changed) const
 {
     const std::optional<LockRecord>& shown = m_details.lock();
-    if (!shown || changed.size() > mostSearched || m_table.view()->selectedHolds().lockRows().size() > 1)
+    const SelectedHolds& selected = m_table.view()->selectedHolds();
+    if (!shown || changed.size() > mostSearched || selected.lockRows().size() > 1 || !selected.groupRows().isEmpty())
         return {};
     const auto next = std::ranges::find_if(changed, [&shown](const SharedLock& lock) {
         return lock->id != shown->id && lock->key == shown->key && lock->database == shown->database;
