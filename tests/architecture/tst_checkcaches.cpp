@@ -177,6 +177,12 @@ void CheckCachesTest::aMissingIncludeIsFound()
     checkouts.write("first/core/added.cpp", "Handle added;\n");
     VERIFY_OUTCOME(checkouts.run("first", check), 1, "core/added.cpp does not compile by itself");
 
+    // So many files would share a precompiled header.
+    for (int i = 0; i < 8; ++i)
+        checkouts.write("first/ui/" + QByteArray::number(i) + ".cpp", "#include <cstddef>\nstd::size_t size;\n");
+    checkouts.write("first/ui/lacking.cpp", "std::size_t size;\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 1, "ui/lacking.cpp does not compile by itself");
+
     checkouts.write("first/core/new.h", "#pragma once\n");
     VERIFY_OUTCOME(checkouts.run("first", check), 1, "core/user.cpp does not compile by itself");
 }
