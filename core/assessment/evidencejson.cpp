@@ -112,6 +112,20 @@ template <typename Archive> void storedFields(Archive& field, ClosedConnections&
     eachStoredClosedField(closed, field);
 }
 
+template <typename Archive> void storedWaiterFields(Archive& field, HoldEvidence& hold)
+{
+    field("waiters", hold.waiters);
+    field("waiter_count", hold.waiterCount);
+    field("waiter_count_exact", hold.isWaiterCountExact);
+    field("waiting_count", hold.waitingCount);
+    field("refusals", hold.refusals);
+    field("waiters_only_read", hold.doWaitersOnlyRead);
+    field("waiters_poll", hold.doWaitersPoll);
+    field("polled", hold.wasPolled);
+    field("waiting_since", hold.waitingSince);
+    field("waiters_seen_at", hold.waitersSeenAt);
+}
+
 using PlacedEntry = std::pair<LockPlace, LedgerEntry>;
 
 template <typename Archive> void storedFields(Archive& field, PlacedEntry& placed)
@@ -134,16 +148,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("blocked_clients", hold.blockedClients);
     field("holder_gone", hold.isHolderGone);
     field("holds_data", hold.holdsData);
-    field("waiters", hold.waiters);
-    field("waiter_count", hold.waiterCount);
-    field("waiter_count_exact", hold.isWaiterCountExact);
-    field("waiting_count", hold.waitingCount);
-    field("refusals", hold.refusals);
-    field("waiters_only_read", hold.doWaitersOnlyRead);
-    field("waiters_poll", hold.doWaitersPoll);
-    field("polled", hold.wasPolled);
-    field("waiting_since", hold.waitingSince);
-    field("waiters_seen_at", hold.waitersSeenAt);
+    storedWaiterFields(field, hold);
     field("held_since", hold.heldSince);
     field("start_known", hold.isStartKnown);
     field("age_doubted", hold.isAgeDoubted);

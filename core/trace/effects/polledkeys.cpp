@@ -133,6 +133,7 @@ void comparePolledMembers(PolledEntry& entry, const KeySample& sample, qint64 re
 {
     PolledEntry::Spell& spell = entry.spell;
     std::vector<PolledEntry::LastingMember> members;
+    members.reserve(sample.elements.size());
     for (const KeyElement& element : sample.elements)
         members.push_back(lastingMemberOf(element, sample.type, readUs / traceMillisecond));
 
@@ -549,6 +550,7 @@ std::vector<PolledKeys::Reading> PolledKeys::takeDueReadings(qint64 nowUs)
     std::ranges::sort(due, {}, [](const PolledEntry* entry) { return std::pair(entry->requestedUs, -entry->score); });
     std::unordered_map<quint64, size_t> turns;
     std::vector<std::tuple<size_t, bool, size_t, size_t>> order;
+    order.reserve(due.size());
     for (size_t i = 0; i < due.size(); ++i)
         order.emplace_back(turns[due[i]->shape]++, due[i]->pool != poolCount - 1, due[i]->pool, i);
     std::ranges::sort(order);
