@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
 #include "families/model/elements.h"
+#include "families/model/jobname.h"
 #include "families/model/membertime.h"
 #include "families/model/valuekind.h"
 #include "locks/names/credentialname.h"
@@ -72,7 +73,10 @@ MemberView viewOfMember(const KeyMembers& members, const KeyElement& member)
         const bool hasDigit = std::ranges::any_of(member.name, [](char c) { return c >= '0' && c <= '9'; });
         view.showsName = !isSecretKey || (!hasDigit && (name == ValueKind::Word || name == ValueKind::State));
         const bool isCredential = isCredentialKey || fieldNamesCredential(member.name);
-        view.showsDetail = !isCredential && (view.timeMs || (!isSecretKey && !mayNameSecret(member.name)));
+        // A lock that describes its job also has the job's arguments.
+        const bool describesJob = mayHaveJobName(members.key) && member.value.startsWith('{');
+        view.showsDetail
+            = !isCredential && !describesJob && (view.timeMs || (!isSecretKey && !mayNameSecret(member.name)));
     } else {
         view.showsDetail = view.showsName;
     }

@@ -2,6 +2,7 @@
 #include "operations/inspect/memberreader.h"
 
 #include "families/jobs/jobstore.h"
+#include "families/structurereader.h"
 
 #include <algorithm>
 
@@ -37,6 +38,9 @@ KeyMembers firstMembersOf(const KeySample& sample, std::vector<KeyElement> eleme
 qint64 affordableMemberCount(const KeySample& sample, qint64 bytes)
 {
     const qint64 each = std::max<qint64>(bytes / std::max<qint64>(qint64(sample.size), 1), 1);
+    // Such members can neither be released nor be shown in full, and a scan returns more than it is asked for.
+    if (bytes > maximumLockBytes && each > maximumWholeMemberBytes)
+        return 0;
     return std::min<qint64>(memberReadBudgetBytes / each, maximumShownMembers);
 }
 
