@@ -363,7 +363,8 @@ void CliHabitsTest::aStuckLockHasOneAgeOnATerminal()
 {
     m_cli->ask({ "SET", "lock:z", token });
     const QString text = listOnTerminal(QStringLiteral("list --stuck"), 132);
-    QVERIFY2(text.contains(u"TTL: none") && !text.contains(u"held for", Qt::CaseInsensitive), qPrintable(text));
+    QVERIFY2(text.contains(u"TTL: none") && text.contains(u"HELD FOR"), qPrintable(text));
+    QVERIFY2(text.count(u"held for", Qt::CaseInsensitive) == 1, qPrintable(text));
 }
 
 void CliHabitsTest::listFitsTheTerminal_data()

@@ -86,7 +86,9 @@ QString screenOf(CliFixture& cli, const QString& line, int columns, int rows = 5
 QStringList wordsAsOnTerminal(const QString& text)
 {
     static const QRegularExpression held(uR"(\bHELD\b(?! FOR))"_s);
-    QStringList lines = QString(text).replace(u"FAMILY"_s, u"LIBRARY"_s).replace(held, u"HELD FOR"_s).split(u'\n');
+    QString renamed = text;
+    renamed.replace(u"FAMILY"_s, u"LIBRARY"_s).replace(u"SCORE"_s, u"SUSPICION"_s).replace(held, u"HELD FOR"_s);
+    QStringList lines = renamed.split(u'\n');
     for (QString& line : lines)
         line = line.simplified();
     return lines;

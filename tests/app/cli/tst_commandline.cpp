@@ -244,7 +244,8 @@ void CommandLineTest::wrongUsageIsStatusTwo()
         QCOMPARE(out.data(), QByteArray());
         if (!json) {
             QVERIFY2(err.data().startsWith("lockscope-cli: "), err.data().constData());
-            QVERIFY2(err.data().endsWith(")\n"), err.data().constData());
+            const bool explainsItself = err.data().startsWith("lockscope-cli: refused: ");
+            QVERIFY2(explainsItself || err.data().endsWith(")\n"), err.data().constData());
             continue;
         }
         const QJsonObject error

@@ -726,9 +726,11 @@ void FactSheetTest::aSemaphoreWithoutPermitsIsNotFree()
 void FactSheetTest::onlyAnUnscannedDatabaseIsWorthChecking()
 {
     Incident incident = diagnosedWithFacts({}, false);
-    QVERIFY(!incidentToText(incident, false).contains(u"database number"));
-    incident.diagnosis.coverage.add({ BlindSpot::Kind::DatabasesLeftOut, u"1 database was not scanned"_s });
-    QVERIFY(incidentToText(incident, false).contains(u"database number"));
+    QVERIFY(!incidentToText(incident, false).contains(u"database"));
+    BlindSpot otherDatabase { BlindSpot::Kind::DatabasesLeftOut, u"1 database was not scanned"_s };
+    otherDatabase.couldChangeAnswer = false;
+    incident.diagnosis.coverage.add(otherDatabase);
+    QVERIFY(incidentToText(incident, false).contains(u"1 database was not scanned"));
 }
 
 void FactSheetTest::aNamedLockWithoutATtlHasARemedy()

@@ -386,7 +386,7 @@ void FrontEndsTest::allDescribeALockAlike()
     QVERIFY2(facts.join(u'|').contains(expectedFacts), qPrintable(facts.join(u'|')));
     const QString verdict = facts.takeFirst().section(u':', 0, 0);
 
-    for (const auto& [line, last] : { std::pair("show lock:payout", "Fingerprint"),
+    for (const auto& [line, last] : { std::pair("show lock:payout --verbose", "Fingerprint"),
              std::pair("force-release lock:payout --any-token --dry-run", "Recommendation"),
              std::pair("watch", "Afterwards") }) {
         CliFixture cli(cliPath());

@@ -271,9 +271,11 @@ void CliHoldersTest::lockFieldLeavesItsHash()
 void CliHoldersTest::dryRunOfAHashIsRefused()
 {
     m_cli->ask({ "HSET", "zmq:server:test", "state", "up", "since", "1633430000" });
-    QCOMPARE(release("zmq:server:test --any-token"), QByteArray("refused, exit 3"));
-    QCOMPARE(release("zmq:server:test --expect-token up"), QByteArray("refused, exit 3"));
-    QVERIFY(holderField(m_plan.first(), "reason").toString().contains(QLatin1StringView("families.conf")));
+    // Without --yes, a dry run predicts a release that is confirmed in a terminal.
+    QCOMPARE(run("force-release --dry-run zmq:server:test --any-token").status, 0);
+    QCOMPARE(release("zmq:server:test --any-token --yes"), QByteArray("refused, exit 3"));
+    QCOMPARE(release("zmq:server:test --expect-token up --yes"), QByteArray("refused, exit 3"));
+    QVERIFY(holderField(m_plan.first(), "reason").toString().contains(QLatin1StringView("families file")));
     QCOMPARE(m_cli->ask({ "HLEN", "zmq:server:test" }), QByteArray("2"));
 }
 
@@ -354,7 +356,7 @@ void CliHoldersTest::hashWithAttemptsIsALock()
     m_cli->ask({ "HSET", "lock:login:7", "token", "1b9f0c52-7d3e-4a61-9c08-5e2f7a4d6b13", "attempts", "3" });
     QCOMPARE(release("lock:v:2 --expect-token web-3:4711"), QByteArray("released, exit 0"));
     QCOMPARE(m_cli->ask({ "HKEYS", "lock:v:2" }), QByteArray("attempts"));
-    QCOMPARE(release("lock:login:7 --any-token"), QByteArray("refused, exit 3"));
+    QCOMPARE(release("lock:login:7 --any-token --yes"), QByteArray("refused, exit 3"));
 }
 
 void CliHoldersTest::dryRunOnAReplicaIsRefused()

@@ -84,14 +84,15 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     QVERIFY(board.fixture.waitUntilMonitored(false));
 
     QVERIFY(board.press("\x1b", "r release"));
-    QVERIFY(board.terminal.waitForScreen(holder));
+    QVERIFY2(board.shows("billing (127.0.0.1)"), qPrintable(board.terminal.picture().text()));
+    QVERIFY(!board.terminal.picture().text().contains(holder)); // only the card has the port
     board.terminal.type("\r");
     QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("alive; renewed"));
     board.lock.stop();
     board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
     QVERIFY(board.terminal.waitUntilGone(holder));
     QVERIFY(board.press("\x1b", "/ filter") && board.shows("successor"));
-    QVERIFY(!board.terminal.picture().text().contains(holder));
+    QVERIFY(!board.terminal.picture().text().contains(u"billing"));
     QCOMPARE(board.quit(), 0);
 }
 
