@@ -36,20 +36,6 @@ bool isEndedProblemRow(const OutlineRow& row)
     return row.problem && row.problem->hasEnded() && urgencyOf(*row.problem) > Urgency::WorthChecking;
 }
 
-void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard& card, bool canTrace)
-{
-    if (row.problem && row.problem->kind == ProblemKind::LeaseTooShort) {
-        cells.button = ProblemButton::TestLock;
-        cells.buttonText = ProblemCellText::tr("Test this lock");
-    } else if (card.next.action == StepAction::Diagnose && canTrace && !isEndedProblemRow(row)) {
-        cells.button = ProblemButton::Diagnose;
-        cells.buttonText = ProblemCellText::tr("Diagnose");
-    } else {
-        cells.button = ProblemButton::History;
-        cells.buttonText = ProblemCellText::tr("History");
-    }
-}
-
 /// With the time of a traced finding in place of its age, which changes every second.
 QString datedProblemPhrase(const Problem& problem, const ProblemReport* report)
 {
@@ -197,7 +183,9 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
     cells.sentence = row.problem ? problemSentence(*row.problem, context)
                                  : withClosedConnections(leadSentence(*row.lead, *context.report),
                                      row.lead->lead.closed, context.disclosure != Disclosure::Nothing);
-    setProblemButton(cells, row, card, canTrace);
+    const bool isShortLease = row.problem && row.problem->kind == ProblemKind::LeaseTooShort;
+    cells.offersDiagnose
+        = canTrace && card.next.action == StepAction::Diagnose && !isShortLease && !isEndedProblemRow(row);
     cells.explanation = problemRowExplanation(cells, card);
     return cells;
 }

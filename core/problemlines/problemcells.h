@@ -7,9 +7,6 @@
 // The problems and leads of the answer line, in translated plain text. Pure functions, for any thread.
 namespace lockscope {
 
-/// What a row offers besides Show. A release is never offered here, because it acts on the selection.
-enum class ProblemButton : quint8 { None, Diagnose, TestLock, History };
-
 /// One row. Each cell is a few words, and may be empty. A value.
 struct ProblemCells {
     QString verdict {};
@@ -17,8 +14,7 @@ struct ProblemCells {
     QString subject {}; ///< the key or the pattern
     QString count {}; ///< `200 locks`
     CardRow row {};
-    ProblemButton button = ProblemButton::None;
-    QString buttonText {};
+    bool offersDiagnose = false; ///< a trace is the next step, and could start now
     QString sentence {}; ///< names the lock, but no client
     QString explanation {}; ///< the cells and the rest of the card, in several lines
 };

@@ -113,7 +113,7 @@ void AnswerLine::refresh()
         plainTip(first && !first->isNote() ? QString(cells.sentence + u"\n\n" + cells.explanation) : cells.sentence));
 
     const bool canShow = first && first->canShow();
-    const bool canDiagnose = first && first->isNote() && cells.button == ProblemButton::Diagnose;
+    const bool canDiagnose = first && first->isNote() && cells.offersDiagnose;
     if ((!canShow && m_show->hasFocus()) || (!canDiagnose && m_diagnose->hasFocus()))
         setFocus(Qt::OtherFocusReason); // Qt would pass it on to the list, which selects a lock
     m_show->setVisible(canShow);

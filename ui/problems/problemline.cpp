@@ -46,11 +46,9 @@ const ProblemCells& ProblemLine::cells() const
     if (m_cells)
         return *m_cells;
     if (isNote()) {
-        const bool canDiagnose = note.offersDiagnose && m_setting.canTrace;
         const ProblemCells made { .verdict = note.title,
             .subject = displayText(row.place.second),
-            .button = canDiagnose ? ProblemButton::Diagnose : ProblemButton::None,
-            .buttonText = canDiagnose ? QCoreApplication::translate("lockscope::AnswerLine", "Diagnose") : QString(),
+            .offersDiagnose = note.offersDiagnose && m_setting.canTrace,
             .sentence = note.sentence,
             .explanation = note.title + u'\n' + note.sentence };
         return m_cells.emplace(isOutdated ? outdatedProblemCells(made, m_goneAtMs) : made);

@@ -199,14 +199,12 @@ void LockOutlineTest::onlyAStuckLockSuggestsARelease()
     // Both holders are alive, but those of a deadlock can never finish.
     watch.addProblem(watch.hold("lock:hung"));
     watch.addProblem(watch.hold("lock:cycle")).kind = ProblemKind::Deadlock;
-    QStringList actions;
+    QList<bool> releases;
     for (const OutlineRow& row : watch.pass()) {
         const LockCard card = problemCard(*row.problem, { .now = watch.clock.now(), .report = &watch.report });
-        const bool suggestsRelease
-            = row.isProblem() && card.releaseCount > 0 && suggestedReleaseCount(*row.problem) > 0;
-        actions += suggestsRelease ? u"release"_s : watch.cellsOf(row).buttonText;
+        releases.append(row.isProblem() && card.releaseCount > 0 && suggestedReleaseCount(*row.problem) > 0);
     }
-    QCOMPARE(actions, (QStringList { u"release"_s, u"Test this lock"_s, u"History"_s, u"release"_s, u"History"_s }));
+    QCOMPARE(releases, (QList<bool> { true, false, false, true, false }));
 }
 
 void LockOutlineTest::aRepeatedStepHasItsAgeInTheWindow()

@@ -124,7 +124,7 @@ void PanelVerdictsTest::onlyAStuckLockOffersARelease()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), verdictPatience);
     const ProblemLine* failing = problemRowOf(*tab, ProblemKind::Failing);
     QVERIFY(spokenText(failing).contains(u"refuses writes"));
-    QCOMPARE(failing->cells().buttonText, u"History"_s);
+    QVERIFY(!failing->cells().offersDiagnose);
 }
 
 void PanelVerdictsTest::theDemoDiagnosesItself()

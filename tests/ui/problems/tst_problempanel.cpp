@@ -178,7 +178,7 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 
 void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
 {
-    const auto offersDiagnose = [](const ProblemLine& line) { return line.cells().button == ProblemButton::Diagnose; };
+    const auto offersDiagnose = [](const ProblemLine& line) { return line.cells().offersDiagnose; };
     QTRY_VERIFY_WITH_TIMEOUT(findLine(*m_tab, offersDiagnose), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
@@ -207,7 +207,7 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         QTRY_VERIFY2(says(ProblemKind::Blocking, text), qPrintable(spokenProblems(*m_tab)));
     QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
     QCOMPARE(row(ProblemKind::Blocking)->tone(), Tone::Danger);
-    QCOMPARE(row(ProblemKind::Blocking)->cells().buttonText, u"History"_s);
+    QVERIFY(!row(ProblemKind::Blocking)->cells().offersDiagnose);
     QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
     QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->line(2), row(ProblemKind::Abandoned), incidentPatience);
     const auto isLead = [](const ProblemLine& line) { return line.rank == AnswerRank::Lead; };

@@ -191,7 +191,7 @@ void FrameTest::anEndedProblemTurnsGrayUnderThePointer()
     QCOMPARE(list.line(0)->row.id, first.id);
     QCOMPARE(list.line(0)->tone(), Tone::Neutral);
     QCOMPARE(list.line(0)->cells().verdict, u"Ended"_s);
-    QCOMPARE(list.line(0)->cells().button, ProblemButton::None);
+    QVERIFY(!list.line(0)->cells().offersDiagnose);
 
     list.setAimedAt(false);
     for (int i = 0; const ProblemLine* line = list.line(i); ++i)
