@@ -21,7 +21,9 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTableView>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -30,6 +32,40 @@ namespace lockscope {
 namespace {
 
 constexpr QSize batchRestoreSize { 720, 480 };
+
+/// Only the rows on screen are measured, because a batch can have thousands.
+void fitRestoreRowsToStates(QTableView& list)
+{
+    const QAbstractItemModel* model = list.model();
+    if (!model)
+        return;
+
+    const QFontMetrics metrics = list.fontMetrics();
+    const int oneLine = list.verticalHeader()->defaultSectionSize();
+    const int iconAndMargins = 4 * metrics.height();
+    const QRect room(0, 0, std::max(list.columnWidth(RestoreListModel::State) - iconAndMargins, iconAndMargins), 1);
+    for (int row = std::max(list.rowAt(0), 0);
+         row < model->rowCount() && list.rowViewportPosition(row) < list.viewport()->height(); ++row) {
+        const QString state = model->index(row, RestoreListModel::State).data().toString();
+        const int furtherLines = metrics.boundingRect(room, Qt::TextWordWrap, state).height() - metrics.height();
+        list.setRowHeight(row, oneLine + std::max(furtherLines, 0));
+    }
+}
+
+/// A state can be several sentences, with the reason why a lock is not restored.
+void wrapRestoreStates(QTableView* list)
+{
+    list->setWordWrap(true);
+    auto* pending = new QTimer(list);
+    pending->setSingleShot(true);
+    QObject::connect(pending, &QTimer::timeout, list, [list] { fitRestoreRowsToStates(*list); });
+
+    const auto fitSoon = [pending] { pending->start(0); };
+    QObject::connect(list->model(), &QAbstractItemModel::dataChanged, pending, fitSoon);
+    QObject::connect(list->horizontalHeader(), &QHeaderView::sectionResized, pending, fitSoon);
+    QObject::connect(list->verticalScrollBar(), &QScrollBar::valueChanged, pending, fitSoon);
+    QObject::connect(list->verticalScrollBar(), &QScrollBar::rangeChanged, pending, fitSoon);
+}
 
 } // namespace
 
@@ -89,6 +125,7 @@ void BatchRestoreDialog::buildList()
     header->resizeSection(RestoreListModel::Key, batchRestoreSize.width() / 3);
     header->setStretchLastSection(true);
     markShortenedColumns(m_list, { RestoreListModel::Key });
+    wrapRestoreStates(m_list);
 
     m_unconfirmed->setObjectName(QStringLiteral("unconfirmedReleases"));
     QPushButton* checkAll = m_unconfirmed->addButton(tr("Select &all"));
