@@ -14,6 +14,7 @@ struct GroupFigures {
     bool hasUnknownHolders = false;
     qint64 waiters = -1; ///< the most that one lock has, because a client can wait for several; -1: unknown
     bool isPolled = false; ///< clients probably wait, also if their number is unknown
+    qsizetype likeWorst = 0; ///< how many locks have the problem of the worst one; 0 if they were not counted
     bool isSample = false; ///< only the first locks were examined, so the figures are bounds
 };
 

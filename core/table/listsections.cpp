@@ -14,6 +14,7 @@ namespace {
 // These bound the time that the figures of one screen take.
 constexpr qsizetype mostSummedLocks = 10'000;
 constexpr qsizetype leastSummedLocksOfGroup = 100;
+constexpr qsizetype mostAssessedLocksOfGroup = 500;
 /// Each takes a search in every update, so more locks are revealed by listing their groups whole.
 constexpr qsizetype mostRevealedLocks = 200;
 
@@ -99,16 +100,20 @@ const LockRecord* ListSections::worstOf(const ListSection& section) const
 ListSections::Precedence ListSections::precedenceOf(const ListSection& section) const
 {
     const ListGroup& group = section.group;
-    if (group.isHolder())
-        return { group.state == Liveness::Gone, group.state == Liveness::Silent, section.held, 0 };
 
     // The rank of a state has the severity and the prominence, so most locks need not be read.
     constexpr quint64 prominenceMask = 3;
     const qsizetype leading = leadingLockOf(section);
     const quint64 rank = leading < 0 ? 0 : m_view.rankAt(leading) >> stateProminenceBit;
-    const bool hasProblem = rank > prominenceMask && worstOf(section);
-    const bool isWaitedFor = Prominence(rank & prominenceMask) == Prominence::WaitedFor;
+    const LockRecord* worst = rank > prominenceMask ? worstOf(section) : nullptr;
+    if (group.isHolder()) {
+        // The holders of a deadlock are alive, but can never finish.
+        const bool isDeadlocked = worst && lockProblem(*worst) == ProblemKind::Deadlock;
+        return { isDeadlocked, group.state == Liveness::Gone, group.state == Liveness::Silent, section.held };
+    }
 
+    const bool hasProblem = worst != nullptr;
+    const bool isWaitedFor = Prominence(rank & prominenceMask) == Prominence::WaitedFor;
     const RecentGroups::Standing recent = m_recent.all().value(group);
     return { m_problemRanks.value(group), hasProblem, isWaitedFor || recent.hadWaiters, recent.hasNote };
 }
@@ -419,6 +424,12 @@ const GroupFigures& ListSections::figuresOf(const ListSection& section) const
 
     GroupFigures figures = groupFiguresOf(locks);
     figures.isSample = section.lockRows > mostLocks;
+    const LockRecord* worst
+        = figures.isSample || section.lockRows > mostAssessedLocksOfGroup ? nullptr : worstOf(section);
+    if (const std::optional<ProblemKind> problem = worst ? lockProblem(*worst) : std::nullopt) {
+        figures.likeWorst = std::ranges::count_if(
+            locks, [&problem](const SharedLock* lock) { return lockProblem(**lock) == problem; });
+    }
     return *m_figures.insert(section.number, figures);
 }
 

@@ -131,8 +131,15 @@ std::optional<Tone> GroupRows::tone(const ListSection& section) const
 
 QString GroupRows::verdict(const ListSection& section) const
 {
-    if (const LockRecord* worst = m_sections.worstOf(section))
-        return section.hasOwnRow ? lockStanding(*worst) : QString(); // the row of a lock has it as its state
+    if (const LockRecord* worst = m_sections.worstOf(section)) {
+        if (!section.hasOwnRow)
+            return {}; // the row of a lock has it as its state
+        const qsizetype affected = m_sections.figuresOf(section).likeWorst;
+        const QString standing = lockStanding(*worst);
+        return affected > 0 && affected < section.held
+            ? tr("%L1 %2", "a number of locks and their state").arg(affected).arg(standing)
+            : standing;
+    }
 
     const GroupTrend* trend = trendOf(section.group);
     const bool hasProblem = trend && trend->problem && trend->urgency > Urgency::WorthChecking;

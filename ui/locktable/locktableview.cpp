@@ -573,6 +573,8 @@ void LockTableView::selectHolds(const QList<SharedLock>& holds)
     Q_EMIT rowChosen();
 }
 
+void LockTableView::forgetLastRow() { d->lastCurrentRow = -1; }
+
 void LockTableView::deselectRow(int row)
 {
     if (currentIndex().row() == row)

@@ -33,6 +33,8 @@ public:
     void selectHolds(const QList<SharedLock>& holds);
     /// Its own row, or that of its only lock. With a filter, its matching locks, except possible ones.
     void selectGroup(const ListGroup& group);
+    /// Without a current row, the keyboard then starts at the top, and not where the last current row was.
+    void forgetLastRow();
     void deselectRow(int row); ///< the row does not remain current either
     /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected. The selection
     /// never passes between an own hold and another one, nor to or from a brief row.

@@ -32,6 +32,7 @@
 #include "table/possiblelist.h"
 
 #include <QBoxLayout>
+#include <QHash>
 #include <QLineEdit>
 #include <QMenu>
 #include <QScrollBar>
@@ -222,7 +223,10 @@ void TableControl::deselectEarlierMatch()
 
 void TableControl::selectExactMatch()
 {
-    if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->searchBox()->hasFocus())
+    if (m_model->isArranging() || !std::exchange(m_isNewFilter, false))
+        return;
+    m_view->forgetLastRow();
+    if (!m_filterBar->searchBox()->hasFocus())
         return;
 
     // Selecting a row again would replace the selected hold with that of the next holder.
@@ -320,14 +324,21 @@ bool TableControl::showHolderOfGroup()
     if (!section || m_model->recordAt(row))
         return false;
 
-    // The most notable lock comes first.
     const QList<SharedLock> locks = m_model->rows().sections().firstLocksOf(*section, mostDecodedTokens);
-    const auto identified
-        = std::ranges::find_if(locks, [](const SharedLock& lock) { return !holderIdentityOf(*lock).key.isEmpty(); });
-    if (identified != locks.end())
-        showAllOf(**identified);
-    else
-        m_model->listAll(section->group);
+    QHash<QByteArray, const LockRecord*> byHolder;
+    for (const SharedLock& lock : locks) {
+        if (const QByteArray holder = holderIdentityOf(*lock).key; !holder.isEmpty() && !byHolder.contains(holder))
+            byHolder.insert(holder, &*lock);
+    }
+    if (byHolder.size() == 1) {
+        showAllOf(**byHolder.cbegin());
+        return true;
+    }
+
+    m_model->listAll(section->group);
+    if (byHolder.size() > 1)
+        m_context.notice.showMessage(
+            Tone::Info, tr("This group has several holders. Select one of its locks to choose a holder."));
     return true;
 }
 

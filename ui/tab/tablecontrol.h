@@ -41,7 +41,7 @@ public:
     void apply(LockDelta&& delta);
     void showAllOf(const LockRecord& holder);
     /// Lists the locks of the holder of the current row, if that is a group or a holder, and returns whether it is. A
-    /// row without an identified holder lists its own locks.
+    /// row without exactly one identified holder lists its own locks.
     bool showHolderOfGroup();
     /// The account of the connection; empty for the default one.
     void setUser(const QString& user) { m_user = user; }

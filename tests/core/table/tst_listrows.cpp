@@ -118,6 +118,7 @@ private Q_SLOTS:
     void aLongGroupListsItsMostNotableLocks();
     void aGroupWithBriefHoldsStartsFolded();
     void groupsFoldUntilAllOfThemFit();
+    void aDeadlockComesFirstAndIsCounted();
     void recentGroupsStayWhileTheyAreFree();
     void atMostTwentyFreeLocksStay();
     void problemsComeBeforeWaitersAndNotes();
@@ -364,6 +365,31 @@ void ListRowsTest::groupsFoldUntilAllOfThemFit()
     QCOMPARE(expanded(), "cs");
     list.rows.sections().setRoom(16);
     QCOMPARE(expanded(), "cms");
+}
+
+void ListRowsTest::aDeadlockComesFirstAndIsCounted()
+{
+    HoldEvidence evidence;
+    TraceFinding& cycle = evidence.findings.emplace_back();
+    cycle.kind = TraceFinding::Kind::Deadlock;
+    cycle.severity = TraceSeverity::Critical;
+    cycle.certainty = TraceCertainty::Observed;
+    const auto fill = [&evidence](GroupedList& list) {
+        list.add("job:1").token = "web-1:77:0badcafe1";
+        list.add("job:2").token = "web-1:77:0badcafe2";
+        LockRecord& deadlocked = list.add("job:3");
+        deadlocked.token = "web-2:78:0badcafe";
+        deadlocked.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    };
+
+    GroupedList holders(ListGrouping::Holder);
+    fill(holders);
+    QCOMPARE(holders.shown(), "process/web-2:78=1 process/web-1:77=2");
+
+    GroupedList groups;
+    fill(groups);
+    QCOMPARE(groups.shown(), "job:*=3 job:3 job:1 job:2");
+    QCOMPARE(groups.rows.sections().figuresOf(*groups.rows.groupAt(0)).likeWorst, 1);
 }
 
 void ListRowsTest::aGroupWithBriefHoldsStartsFolded()

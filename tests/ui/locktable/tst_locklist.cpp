@@ -185,6 +185,8 @@ private Q_SLOTS:
     void theKeyboardOpensAndReleasesGroups();
     void aSearchOrASelectionListsFoldedLocks();
     void aFilteredGroupStandsForItsMatches();
+    void aGroupOfTwoHoldersChoosesNeither();
+    void theKeyboardStartsAtTheFirstMatch();
     void theViewsTakeTurnsAndEarlierSettingsOpen();
     void holdersAreTheRowsOfTheReleaseDialog();
     void aProcessIsOneHolder();
@@ -532,6 +534,34 @@ void LockListTest::aFilteredGroupStandsForItsMatches()
     Q_EMIT ui.window.findChild<ActivityPane*>()->requested(ActivityPane::Request::Release, { 0, "mutex:shard:*" });
     QCOMPARE(ui.window.filterBar()->text(), u"shard:3"_s);
     QCOMPARE(ui.view->selectedLocks().size(), 11);
+}
+
+void LockListTest::aGroupOfTwoHoldersChoosesNeither()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.fake->put("lock:order:40", "render-4:4122:0badcafe", 1h);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), listedLocks + 1, listPatience);
+    groupList(ui.window, ListGrouping::LockGroup);
+
+    ui.click(u"lock:order:*"_s);
+    QTRY_VERIFY(ui.action(ActionId::ShowHolder)->isEnabled());
+    ui.action(ActionId::ShowHolder)->trigger();
+    QCOMPARE(ui.window.filterBar()->text(), QString());
+    QVERIFY(ui.rowOf(u"lock:order:10"_s) >= 0 && ui.rowOf(u"lock:order:40"_s) >= 0);
+}
+
+void LockListTest::theKeyboardStartsAtTheFirstMatch()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    ui.click(u"lock:order:20"_s);
+    ui.window.filterBar()->setText(u"video"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), 2, listPatience);
+
+    QVERIFY(!ui.view->currentIndex().isValid());
+    QTest::keyClick(ui.view, Qt::Key_Down);
+    QCOMPARE(ui.view->currentIndex().row(), 0);
 }
 
 void LockListTest::theViewsTakeTurnsAndEarlierSettingsOpen()
