@@ -6,8 +6,6 @@
 #include "common/urgencytone.h"
 #include "problems/problemsubject.h"
 
-#include <QCoreApplication>
-
 namespace lockscope {
 
 namespace {
