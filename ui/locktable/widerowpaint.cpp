@@ -187,10 +187,15 @@ void paintNoteOfLock(QPainter& painter, const WideRow& area, const LockTableMode
 
     const QString key = model.index(row, int(LockColumn::Key)).data().toString();
     const int taken = groupIndent + painter.fontMetrics().horizontalAdvance(key) + groupNoteGap;
-    if (const QRect room = groupCellText(area, LockColumn::Key).adjusted(taken, 0, 0, 0); room.width() > groupNoteGap) {
-        paintWideRowText(painter, room, note,
-            groupToneColor(model.groupRows().noteTone(section), currentColors().muted), Qt::ElideRight);
-    }
+    const QRect room = groupCellText(area, LockColumn::Key).adjusted(taken, 0, 0, 0);
+
+    // The first letters of a note say nothing.
+    const QString separator = QStringLiteral(" \u00b7 ");
+    QStringList parts = note.split(separator);
+    while (!parts.isEmpty() && painter.fontMetrics().horizontalAdvance(parts.join(separator)) > room.width())
+        parts.removeLast();
+    paintWideRowText(painter, room, parts.join(separator),
+        groupToneColor(model.groupRows().noteTone(section), currentColors().muted), Qt::ElideNone);
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, bool isSelected)

@@ -54,7 +54,10 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     const bool isShort = review.count() <= mostExpandedLocks;
     if (isShort || m_model->rowCount() == 1)
         expandToDepth(0);
-    setCurrentIndex(isShort ? m_model->indexOfLock(0) : m_model->index(0, 0));
+    // The operator's next step is then to check a holder.
+    const QModelIndex firstHolder = m_model->index(0, 0);
+    const bool awaitsChoice = m_model->rowCount() > 1 && firstHolder.data(Qt::CheckStateRole).toInt() == Qt::Unchecked;
+    setCurrentIndex(isShort && !awaitsChoice ? m_model->indexOfLock(0) : firstHolder);
     setMinimumHeight(header()->sizeHint().height() + fewestReleaseRows * sizeHintForRow(0) + 2 * frameWidth());
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ReleaseList::currentLockChanged);
     connect(m_model, &QAbstractItemModel::modelAboutToBeReset, this, &ReleaseList::keepPlace);
