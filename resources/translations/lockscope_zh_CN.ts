@@ -16460,6 +16460,11 @@ To declare what is normal for some keys, add lines like these to
         <comment>locks of a group</comment>
         <translation>另有 %L1 个</translation>
     </message>
+    <message>
+        <source>%L1 %2</source>
+        <comment>a number of locks and their state</comment>
+        <translation>%L1 个%2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GuiOptions</name>
@@ -21445,14 +21450,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::ProblemCells</name>
     <message>
-        <source>Test this lock</source>
-        <translation>测试此锁</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -21487,10 +21484,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Diagnose</source>
-        <translation>诊断</translation>
-    </message>
-    <message>
         <source>%1 (observed at %2)</source>
         <translation>%1（观察于 %2）</translation>
     </message>
@@ -21513,6 +21506,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Renewals stopped at %2 for %1.</source>
         <translation>%1 于 %2 停止续期。</translation>
+    </message>
+    <message>
+        <source>By the TTL, renewals stopped at about %2 for %1. Other clients are probably waiting.</source>
+        <translation>根据 TTL，%1 的续期约在 %2 停止。其他客户端可能正在等待。</translation>
     </message>
 </context>
 <context>
@@ -23422,8 +23419,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>其值过期后无法恢复</translation>
     </message>
     <message>
-        <source>an undo needs RESTORE, which is not permitted</source>
-        <translation>撤销需要 RESTORE，但没有该命令的权限</translation>
+        <source>an undo needs %1, which is not permitted</source>
+        <translation>撤销需要 %1，但没有该命令的权限</translation>
     </message>
 </context>
 <context>
@@ -29784,6 +29781,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>No holder is known. Diagnose may find them.</source>
         <translation>持有者均未知。“诊断”或许能找到它们。</translation>
+    </message>
+    <message>
+        <source>This group has several holders. Select one of its locks to choose a holder.</source>
+        <translation>此锁组有多个持有者。请选择其中一个锁来指定持有者。</translation>
     </message>
 </context>
 <context>
