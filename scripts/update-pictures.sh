@@ -97,7 +97,7 @@ park_pointer
 
 # The demo diagnoses itself for up to 70 s.
 sleep_until_demo_second 75
-click 1078 639 # closes the result
+click 1078 663 # closes the result
 picture lockscope-light
 frame 3
 
@@ -139,6 +139,8 @@ cp "$folder/animation.gif" "$output/release.gif"
 
 click 1076 663 # closes the message
 xdotool key ctrl+shift+u sleep 5
+click 600 199
+xdotool key End Up # the ended deadlock, above the connection
 picture incidents
 
 xdotool key ctrl+shift+b sleep 1
