@@ -57,7 +57,7 @@ struct LockDoubts {
     SteadyTime lastPolled {}; ///< the latest evidence of polling
     /// The watch has checked this hold for long enough to tell whether it is polled. False means unknown, not "no".
     bool isPollingKnown = false;
-    /// No renewal of this hold was seen, but its group renews, and the TTL shows that none is overdue. Not stored.
+    /// No renewal of this hold was seen, but its group renews locks with such a TTL. Not stored.
     bool awaitsRenewal = false;
 
     [[nodiscard]] bool hasInferredStop() const { return usualPeriodMs > 0; }

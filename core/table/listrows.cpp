@@ -2,6 +2,7 @@
 #include "table/listrows.h"
 
 #include "base/lookup.h"
+#include "families/model/ownerhints.h"
 #include "locks/verdict.h"
 
 #include <algorithm>
@@ -281,10 +282,15 @@ QList<SharedLock> ListRows::locksOf(const ListSection& section) const
     const std::shared_ptr<const LockRows> all = m_view.rows();
     QList<SharedLock> locks;
     // While the rows are held still, a lock that has changed hands remains below its former holder.
+    const auto hasHolderOfRow = [&](const LockRecord& lock) {
+        const ListGroup present = m_view.grouper()->groupOf(lock);
+        const bool isSameProcess = present.name == section.group.name && present.name.startsWith(processKeyPrefix);
+        return present == section.group || isSameProcess;
+    };
     const auto add = [&](LockId id) {
         const LockRecord* lock = all->find(id);
         const bool isSeen = lock && (!isPossible(*lock) || rowOf(id) >= 0);
-        if (isSeen && (!section.group.isHolder() || m_view.grouper()->groupOf(*lock).name == section.group.name))
+        if (isSeen && (!section.group.isHolder() || hasHolderOfRow(*lock)))
             locks += all->shared(id.slot);
     };
     for (qsizetype row = section.firstLock; row < section.firstLock + section.lockRows; ++row)

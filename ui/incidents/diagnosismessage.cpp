@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/diagnosismessage.h"
 
+#include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
@@ -38,6 +39,8 @@ DiagnosisMessage::DiagnosisMessage(const Session& session, TimelineKeeper& timel
     connect(&trace.problems(), &ProblemWatch::changed, this, &DiagnosisMessage::showOnceAssessed);
     connect(&trace, &SessionTrace::tallyChanged, this, &DiagnosisMessage::withdrawOutdatedResult);
     connect(&session, &Session::statusChanged, this, &DiagnosisMessage::showOnceAssessed);
+    // The polled keys name clients.
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] { m_strip->clear(); });
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_assessment.stop();
         m_strip->clear();
@@ -88,7 +91,7 @@ void DiagnosisMessage::showResult()
     const NotedDiagnosis result = m_timeline.addDiagnosis(m_fromMs, m_untilMs);
 
     const Tone tone = result.currentProblems > 0 ? Tone::Warning : result.isAllClear ? Tone::Positive : Tone::Info;
-    m_strip->showMessage(tone, result.verdict, result.polled.join(u'\n'));
+    m_strip->showMessage(tone, result.verdict, Presentation::isOn() ? QString() : result.polled.join(u'\n'));
     m_strip->showTime(result.untilMs);
 }
 

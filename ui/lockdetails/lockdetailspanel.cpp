@@ -22,6 +22,7 @@
 #include "lockdetails/rhythmstrip.h"
 #include "locks/renewedtoken.h"
 #include "problems/problemsubject.h"
+#include "table/secretpossible.h"
 
 #include <QAction>
 #include <QHeaderView>
@@ -412,6 +413,9 @@ CardSource LockDetailsPanel::groupSource() const
 
     const auto make = [group = *m_group, holds = std::move(holds), isPast](CardContext context) {
         context.report = isPast ? nullptr : context.report;
+        // The sample can have possible locks that are not selected.
+        if (std::ranges::any_of(group.sample, [](const SharedLock& lock) { return mayStoreSecret(*lock); }))
+            context.disclosure = Disclosure::Nothing;
         return groupCard(group, holds, context);
     };
     return { make, target };

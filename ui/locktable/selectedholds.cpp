@@ -79,8 +79,8 @@ bool SelectedHolds::takeUserChoice()
                 m_rests.insert(rest->group, rests.contains(rest->group) ? rests[rest->group] : unlistedLocksOf(*rest));
         } else if (const ListSection* section = m_model.rows().groupAt(row)) {
             const ListGroup& group = section->group;
-            const bool wasPart = partlySelected.contains(group) && section->isExpanded && selected.size() > 1
-                && !std::ranges::binary_search(selected, row + 1);
+            const bool wasPart = partlySelected.contains(group) && selected.size() > 1
+                && (!section->isExpanded || !std::ranges::binary_search(selected, row + 1));
             if (wasPart || isPartlySelected(*section, selected)) {
                 m_partlySelected += group;
             } else if (countedUntil = section->endRow(); (count += section->held) <= mostLocks) {

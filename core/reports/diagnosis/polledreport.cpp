@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "base/measuredtext.h"
 #include "base/text/shortkey.h"
+#include "locks/names/secretname.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracejson.h"
 
@@ -73,7 +74,9 @@ QString polledKeyText(const PolledKey& key)
 QString polledKeyCommand(const PolledKey& key, const CommandTarget& target)
 {
     const QString command = SuggestedCommand("show").key(key.key).database(key.database).text(target);
-    return key.kind == PollKind::Read ? withShortKeys(command, { key.key }) : command;
+    // The name of a session's key is itself the secret.
+    const bool mayBeData = key.kind == PollKind::Read || (key.kind == PollKind::Test && mayNameSecret(key.key));
+    return mayBeData ? withShortKeys(command, { key.key }) : command;
 }
 
 QString polledKeysText(const QList<PolledKey>& keys, const CommandTarget& target, int cells)

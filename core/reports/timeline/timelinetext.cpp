@@ -355,6 +355,17 @@ void addDiagnosedSentences(LockCard& card, const QString& label, const QStringLi
         card.evidence.append({ label, HappeningWords::tr("and %1 more").arg(more), true });
 }
 
+void addDiagnosedEvidence(LockCard& card, const NotedDiagnosis& result)
+{
+    addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.harmSentences());
+    addDiagnosedSentences(card, HappeningWords::tr("Lead"), result.leads);
+    addDiagnosedSentences(card, HappeningWords::tr("Waits"), result.waits);
+    addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.hazardSentences());
+    addDiagnosedSentences(card, HappeningWords::tr("Polled"), result.polled);
+    addDiagnosedSentences(card, HappeningWords::tr("Earlier"), result.problems.mid(result.currentProblems));
+    addDiagnosedSentences(card, HappeningWords::tr("Note"), result.remarks);
+}
+
 void addKeysOfHappening(PageReport& report, const TimelineEntry& entry)
 {
     if (entry.finding && entry.finding->problem)
@@ -406,14 +417,9 @@ LockCard timelineCard(const TimelineEntry& entry, const CardContext& context, qi
     // A card capitalizes its reason, but a note may begin with a key.
     (entry.note ? card.next.text : card.reason) = row.sentence;
     if (entry.diagnosis) {
-        const NotedDiagnosis& result = *entry.diagnosis;
-        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.harmSentences());
-        addDiagnosedSentences(card, HappeningWords::tr("Lead"), result.leads);
-        addDiagnosedSentences(card, HappeningWords::tr("Waits"), result.waits);
-        addDiagnosedSentences(card, HappeningWords::tr("Problem"), result.hazardSentences());
-        addDiagnosedSentences(card, HappeningWords::tr("Polled"), result.polled);
-        addDiagnosedSentences(card, HappeningWords::tr("Earlier"), result.problems.mid(result.currentProblems));
-        addDiagnosedSentences(card, HappeningWords::tr("Note"), result.remarks);
+        // The stored sentences name hosts and clients.
+        if (context.disclosure != Disclosure::Nothing)
+            addDiagnosedEvidence(card, *entry.diagnosis);
     } else if (entry.server && !entry.isConnected() && entry.server->kind != ServerEvent::Kind::NotWatched) {
         card.next = { HappeningWords::tr("Check the server's log for that time, and whether locks expired or were lost "
                                          "while their holders still worked."),

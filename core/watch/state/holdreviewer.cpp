@@ -160,26 +160,22 @@ bool HoldReviewer::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
     SteadyTime byLength = SteadyTime::max();
     SteadyTime byRenewals = SteadyTime::max();
-    SteadyTime byFirstRenewal = SteadyTime::max();
     const bool hasNewLength = reviewLength(slot, now, byLength);
     const bool hasNewRenewals = reviewRenewals(slot, now, byRenewals);
-    const bool hasNewWait = reviewFirstRenewal(slot, now, byFirstRenewal);
+    const bool hasNewWait = reviewFirstRenewal(slot);
     // A change has woken the slot, so the time is entered last.
-    m_store.reviews().set(slot.record().id.slot, std::min({ byLength, byRenewals, byFirstRenewal }));
+    m_store.reviews().set(slot.record().id.slot, std::min(byLength, byRenewals));
     return hasNewLength || hasNewRenewals || hasNewWait;
 }
 
-bool HoldReviewer::reviewFirstRenewal(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview)
+bool HoldReviewer::reviewFirstRenewal(LockStore::Slot& slot)
 {
     const LockRecord& record = slot.record();
     const bool mayAwait = record.renewals == 0 && record.hasDeadline() && holds().knowsRenewals();
     const std::optional<UsualRenewal> usual
         = mayAwait ? holds().usual(record.key).value_or(HoldHistory::Usual()).renewal : std::nullopt;
-    const std::optional<SteadyTime> overdueAt = usual ? renewalOverdueAt(record, *usual) : std::nullopt;
-    // A watch that lags has not read the renewal yet.
-    const bool awaits = overdueAt && slot.verifiedAt < *overdueAt;
-    if (awaits)
-        nextReview = std::max(*overdueAt, now + unreadTtlRetry);
+    // Also once the renewal is overdue, because the job's first item may be slow.
+    const bool awaits = usual && renewalOverdueAt(record, *usual).has_value();
 
     const LockDoubts* known = record.extras->doubts.get();
     if (awaits == (known && known->awaitsRenewal))

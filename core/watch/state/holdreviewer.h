@@ -51,7 +51,7 @@ private:
     /// Learns how the lock's group renews, or else compares the lock's TTL with that.
     bool reviewRenewals(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
     /// Keeps LockDoubts::awaitsRenewal current.
-    bool reviewFirstRenewal(LockStore::Slot& slot, SteadyTime now, SteadyTime& nextReview);
+    bool reviewFirstRenewal(LockStore::Slot& slot);
 
     const Clock& m_clock;
     LockStore& m_store;
