@@ -61,6 +61,36 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, b
     return setsTtl ? newTtlAdvice(holds, isBatch) : releaseAdvice(holds, isBatch, isWarned);
 }
 
+QString closedHostsOfHolder(const ReleaseReview& review, const HolderGroup& holder)
+{
+    std::vector<const LockRecord*> holds;
+    holds.reserve(size_t(holder.locks.size()));
+    for (const qsizetype lock : holder.locks)
+        holds.push_back(&review.at(lock).seen);
+    return closedConnectionsText(closedConnectionsOf(holds, SystemClock::instance().now()), !Presentation::isOn());
+}
+
+/// Of several stopped holders, each sentence names its row, so that nobody checks the locks of another host.
+QStringList closedHostSentences(const ReleaseReview& review)
+{
+    constexpr qsizetype mostSentences = 3;
+    const QList<HolderGroup>& holders = review.holders().groups();
+    const auto hasStopped
+        = [](const HolderGroup& holder) { return holder.state == Liveness::Silent || holder.state == Liveness::Gone; };
+    if (std::ranges::count_if(holders, hasStopped) <= 1) {
+        const QString closed = closedConnectionsText(review.holders().closedConnections(), !Presentation::isOn());
+        return closed.isEmpty() ? QStringList() : QStringList(closed);
+    }
+
+    QStringList sentences;
+    for (qsizetype row = 0; row < holders.size() && sentences.size() < mostSentences; ++row) {
+        const QString closed = hasStopped(holders.at(row)) ? closedHostsOfHolder(review, holders.at(row)) : QString();
+        if (!closed.isEmpty())
+            sentences += ReleaseHeading::tr("Holder %1 of the list: %2").arg(row + 1).arg(closed);
+    }
+    return sentences;
+}
+
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
 {
     QStringList parts { ReleaseHeading::tr("Checked: %L1 of %Ln locks", nullptr, int(review.count()))
@@ -68,9 +98,7 @@ QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
     // A hold that was only written has its own message.
     if (const qsizetype changed = tally.changed - review.unconfirmedWrites().size(); changed > 0)
         parts += ReleaseHeading::tr("%Ln locks have a new holder and are skipped", nullptr, int(changed));
-    if (const QString closed = closedConnectionsText(review.holders().closedConnections(), !Presentation::isOn());
-        !closed.isEmpty())
-        parts += closed;
+    parts += closedHostSentences(review);
     return parts.join(QStringLiteral(" · "));
 }
 
