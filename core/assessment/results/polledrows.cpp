@@ -50,11 +50,14 @@ void choosePolledKeys(ProblemReport& report, const TraceReport* trace, const Loc
         seen.insert({ key.database, key.key });
         const LockPlace group(key.database, groupPatternOf(key.key));
         ++sizes[group];
-        if (key.wasRead && !key.isCacheRead)
+        if (key.wasRead)
             candidates.push_back({ &key, group });
     }
-    std::erase_if(candidates,
-        [&sizes](const PolledCandidate& candidate) { return sizes.value(candidate.group) > mostPolledKeysOfGroup; });
+    std::erase_if(candidates, [&sizes, query](const PolledCandidate& candidate) {
+        const size_t size = sizes.value(candidate.group);
+        const bool isSingledOut = query && size == 1;
+        return size > mostPolledKeysOfGroup || (candidate.key->isCacheRead && !isSingledOut);
+    });
 
     sortPolledCandidates(candidates);
     QHash<LockPlace, qsizetype> turns;
