@@ -22682,6 +22682,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Holders that may still run, leaders and possible locks start unchecked.</source>
         <translation>可能仍在运行的持有者、领导者和疑似锁默认不勾选。</translation>
     </message>
+    <message>
+        <source>Holder %1 of the list: %2</source>
+        <translation>列表中的第 %1 个持有者：%2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseList</name>
