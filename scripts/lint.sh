@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 
 baseline=57fdffb7
-includes_checked=6cfe9823 # files that are unchanged since this commit are not compiled by themselves
+includes_checked=e1225f9b # files that are unchanged since this commit are not compiled by themselves
 git cat-file -e "$baseline^{commit}" || { echo "lint.sh: commit $baseline is missing; fetch the full history" >&2 && exit 2; }
 
 # A moved file keeps its name and stays exempt, however much its includes changed: git's rename detection would miss small files.
